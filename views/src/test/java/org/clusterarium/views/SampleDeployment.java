@@ -51,7 +51,7 @@ public final class SampleDeployment implements Deployment, Lab {
     public static final NodeId HOST03_6382 = id(6);
 
     private PastEvents past = PastEvents.NONE;
-    private final Timeline timeline = SampleScript.write();
+    private Timeline timeline = SampleScript.write();
     private final List<Fault> injected = new ArrayList<>();
     private Optional<Operations> operations = Optional.empty();
     private Optional<SlotGauge> gauge = Optional.empty();
@@ -136,6 +136,11 @@ public final class SampleDeployment implements Deployment, Lab {
     @Override
     public long nowMicros() {
         return now;
+    }
+
+    /** Replaces the written failover. */
+    public void setTimeline(Timeline other) {
+        timeline = other;
     }
 
     @Override

@@ -22,10 +22,10 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
-import org.clusterarium.model.trace.TraceEvent;
 
 /** Derives a cluster's {@link Situation} at one moment from its snapshot and the steps of its latest failover. */
 final class SituationReader {
@@ -48,12 +48,7 @@ final class SituationReader {
         this.shown = shown;
         this.now = now;
         topology = shown.topology();
-        dead = LossForecast.dead(shown);
-        for (TraceEvent event : timeline.events(shown.timeMicros() + 1, now + 1)) {
-            if (event instanceof TraceEvent.ProcessChanged change && change.state() != ProcessState.RUNNING) {
-                dead.add(change.node());
-            }
-        }
+        dead = LossForecast.dead(ShownMoments.withStops(shown, timeline, now));
         cutOff = LastingFaults.at(timeline, now).cutOff().stream().sorted().toList();
         steps = FailoverStory.latest(timeline, now).map(FailoverStory::steps).orElse(List.of());
     }

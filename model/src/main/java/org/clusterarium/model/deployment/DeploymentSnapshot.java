@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -44,6 +45,9 @@ public record DeploymentSnapshot(
         SentinelReports sentinels) {
     public static final DeploymentSnapshot EMPTY = new DeploymentSnapshot(
             0, ClusterTopology.EMPTY, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
+
+    /** The longest regular pause between two polls is 3 s. */
+    private static final long MAX_ANSWER_AGE_MICROS = 5_000_000;
 
     public DeploymentSnapshot {
         hosts = List.copyOf(hosts);
@@ -85,6 +89,13 @@ public record DeploymentSnapshot(
     public boolean answers(NodeId node) {
         NodeStatus status = nodes.get(node);
         return status != null && status.reachable();
+    }
+
+    /** The time of the newest answer, if it is too old to stand for this moment. Empty otherwise, and if no node answers. Both are microseconds of the deployment's clock. */
+    public OptionalLong staleSince(long nowMicros) {
+        return nodes.values().stream().filter(NodeStatus::reachable).mapToLong(NodeStatus::asOfMicros).max().stream()
+                .filter(newest -> nowMicros - newest > MAX_ANSWER_AGE_MICROS)
+                .findAny();
     }
 
     /** Whether every node that has given its view of the cluster knows all nodes. False without any view. */

@@ -47,7 +47,7 @@ public final class HealthJudge {
     private record Surveyed(DeploymentSnapshot then, SurveyResult found, Optional<ClusterObservation> earlier) {}
 
     private final RecentFindings recent = new RecentFindings();
-    private final PastOutages outages = new PastOutages();
+    private final PastFindings remembered = new PastFindings();
     private Optional<Surveyed> lastSurvey = Optional.empty();
 
     /** For each server, the latest survey that has read its settings. */
@@ -181,7 +181,11 @@ public final class HealthJudge {
         });
         List<Finding> findings = HealthRules.findings(evidence);
         return () -> {
-            rememberOrRecall(findings, now.timeMicros(), isPresent);
+            if (isPresent) {
+                remember(findings, now.timeMicros());
+            } else {
+                recall(findings, now.timeMicros(), deployment);
+            }
             Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
             slow.forEach((node, slowness) -> past.put(HealthRules.slowNode(node, slowness), slowness.lastMicros()));
             return new Diagnosis(
@@ -197,15 +201,22 @@ public final class HealthJudge {
         };
     }
 
-    private void rememberOrRecall(List<Finding> findings, long micros, boolean isPresent) {
-        if (isPresent) {
-            if (lastSurvey.isEmpty()) {
-                strayKeys.stream().filter(known -> !findings.contains(known)).forEach(findings::add);
-            }
-            brokenMoves.addTo(findings);
-            outages.note(micros, findings);
-        } else {
-            findings.addAll(outages.at(micros));
+    private void remember(List<Finding> findings, long micros) {
+        if (lastSurvey.isEmpty()) {
+            strayKeys.stream().filter(known -> !findings.contains(known)).forEach(findings::add);
+        }
+        brokenMoves.addTo(findings);
+        remembered.note(micros, findings);
+    }
+
+    private void recall(List<Finding> findings, long micros, Deployment deployment) {
+        findings.addAll(remembered.at(micros));
+        if (findings.stream().allMatch(finding -> finding.state() == HealthState.HEALTHY)) {
+            findings.addAll(remembered.unpolledRisks(
+                    micros,
+                    then -> new HealthJudge()
+                            .diagnose(deployment.timeline().snapshotAt(then), deployment, false, Map.of())
+                            .findings()));
         }
     }
 

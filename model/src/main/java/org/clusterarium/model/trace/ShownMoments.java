@@ -1,12 +1,18 @@
 package org.clusterarium.model.trace;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 
 /** Finds the moment at which the picture shows an event. Nodes are drawn as the last poll saw them, so the picture is still healthy at the moment of a kill. */
@@ -53,6 +59,35 @@ public final class ShownMoments {
                 ? firstPoll(timeline, micros, NEXT_POLL_MICROS, poll -> !missesChange(poll, events))
                         .orElse(micros)
                 : micros;
+    }
+
+    /** Returns a poll without the answers of the nodes that were killed or paused between it and a moment; the same object if there are none. */
+    public static DeploymentSnapshot withStops(DeploymentSnapshot poll, Timeline timeline, long micros) {
+        DeploymentSnapshot now = poll;
+        for (TraceEvent event : timeline.events(Math.min(poll.timeMicros(), micros) + 1, micros + 1)) {
+            if (event instanceof TraceEvent.FaultInjected injected
+                    && injected.fault() instanceof Fault.OfProcesses fault) {
+                now = switch (fault.change()) {
+                    case KILL -> halted(now, fault::isFor, ProcessState.KILLED);
+                    case PAUSE -> halted(now, fault::isFor, ProcessState.PAUSED);
+                    default -> now;
+                };
+            } else if (event instanceof TraceEvent.ProcessChanged change
+                    && change.state().isHalted()) {
+                now = halted(now, (host, node) -> node.equals(change.node()), change.state());
+            }
+        }
+        return now;
+    }
+
+    private static DeploymentSnapshot halted(
+            DeploymentSnapshot poll, BiPredicate<String, NodeId> isHit, ProcessState state) {
+        Map<NodeId, String> hosts = poll.hostNames();
+        Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(poll.nodes());
+        nodes.replaceAll((id, status) -> !status.process().isHalted() && isHit.test(hosts.getOrDefault(id, ""), id)
+                ? status.silent(state)
+                : status);
+        return poll.withNodes(nodes);
     }
 
     private static boolean missesChange(DeploymentSnapshot poll, List<TraceEvent> events) {

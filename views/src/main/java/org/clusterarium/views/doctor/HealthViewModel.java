@@ -30,6 +30,7 @@ import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -44,6 +45,8 @@ public final class HealthViewModel {
     private static final long METRICS_INTERVAL_MICROS = 1_000_000;
     /** Checks compare every node's view of every other node. Above this size they run in the background, and less often. */
     private static final int MANY_NODES = 50;
+    /** A deployment that was hidden has old answers until its next poll, which comes within this time. */
+    private static final long NEXT_POLL_MICROS = 1_500_000;
 
     /**
      * The input of the doctor page.
@@ -84,6 +87,9 @@ public final class HealthViewModel {
 
     private boolean isVisible;
     private long sinceJudgedMicros;
+
+    /** For how much wall time the present has been drawn from old answers. */
+    private long staleForMicros;
 
     /**
      * @param operation supplies the state of the running operation, empty while there is none
@@ -188,11 +194,12 @@ public final class HealthViewModel {
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
         sinceJudgedMicros += elapsedWallMicros;
-        DeploymentSnapshot now = moment.snapshot().get();
+        DeploymentSnapshot now = shownSnapshot();
         if (now == DeploymentSnapshot.EMPTY) {
             return;
         }
         blocked.pulse(elapsedWallMicros, answers.wasLate());
+        watchAge(now, elapsedWallMicros);
         if (isOperating != operation.get().isPresent()) {
             isOperating = !isOperating;
             awaitsSurvey = !isOperating;
@@ -211,6 +218,32 @@ public final class HealthViewModel {
             advanceSurvey(elapsedWallMicros, now);
         }
         isVisible = false;
+    }
+
+    /** The story tells of a kill before the next poll does, and the verdict must not contradict it. */
+    private DeploymentSnapshot shownSnapshot() {
+        DeploymentSnapshot poll = moment.snapshot().get();
+        return moment.timeline()
+                .filter(any -> poll != DeploymentSnapshot.EMPTY)
+                .map(past ->
+                        ShownMoments.withStops(poll, past, moment.timeMicros().get()))
+                .orElse(poll);
+    }
+
+    /** Asks for a new verdict when the polls fall behind, and when they are back. The polls of a simulation cannot: its clock waits for them. */
+    private void watchAge(DeploymentSnapshot now, long elapsedWallMicros) {
+        boolean wasStale = isStale();
+        boolean isOld = moment.live().get()
+                && moment.clock().isEmpty()
+                && now.staleSince(moment.timeMicros().get()).isPresent();
+        staleForMicros = isOld ? staleForMicros + elapsedWallMicros : 0;
+        if (wasStale != isStale()) {
+            judgedSnapshot = Optional.empty();
+        }
+    }
+
+    private boolean isStale() {
+        return staleForMicros > NEXT_POLL_MICROS;
     }
 
     /** Worsens the verdict at once by what the poll alone shows. The full checks of a large cluster can take a second. */
@@ -384,7 +417,9 @@ public final class HealthViewModel {
                 Optional.of(underWay.map(made::during).orElse(made)),
                 diagnosisState.get().isExamining(),
                 diagnosisState.get().failure()));
-        HealthVerdict next = HealthJudge.verdict(made, now, underWay, suppression(shown));
+        HealthVerdict polled = HealthJudge.verdict(made, now, underWay, suppression(shown));
+        OptionalLong staleSince = isStale() ? now.staleSince(moment.timeMicros().get()) : OptionalLong.empty();
+        HealthVerdict next = staleSince.isPresent() ? polled.unconfirmedSince(staleSince.getAsLong()) : polled;
         boolean isUnproven =
                 awaitsSurvey && liveMonitor().isPresent() && next.health().state() == HealthState.HEALTHY;
         if (!isUnproven) {

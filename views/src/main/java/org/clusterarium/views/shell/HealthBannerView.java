@@ -21,7 +21,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.health.HealthVerdict;
-import org.clusterarium.model.health.PastOutages;
+import org.clusterarium.model.health.PastFindings;
 import org.clusterarium.views.chaos.MomentView;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
@@ -162,7 +162,7 @@ final class HealthBannerView extends HBox {
         return verdict.health().state() == HealthState.OUTAGE
                 && verdict.health().findings().stream()
                         .filter(finding -> finding.state() == HealthState.OUTAGE)
-                        .allMatch(finding -> finding.area() == Area.SERVICE || PastOutages.needsSurvey(finding));
+                        .allMatch(finding -> finding.area() == Area.SERVICE || PastFindings.needsSurvey(finding));
     }
 
     /** Fits the sentence into its line: first with a smaller font, then on two lines of the same total height. */

@@ -9,7 +9,6 @@ import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
-import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -42,9 +41,6 @@ public final class TopBarViewModel {
             Optional<ConnectionMode> mode,
             ConnectionLabel label,
             double replaySpeed) {}
-
-    /** The longest regular pause between two polls is 3 s. */
-    private static final long MAX_ANSWER_AGE_MICROS = 5_000_000;
 
     private final MomentViewModel moment;
     private final ReadOnlyObjectWrapper<Pills> pills = new ReadOnlyObjectWrapper<>();
@@ -105,15 +101,8 @@ public final class TopBarViewModel {
         if (SnapshotCheck.isSilent(moment.snapshot().get())) {
             return MomentKind.SILENT;
         }
-        return isDelayed() ? MomentKind.DELAYED : MomentKind.LIVE;
-    }
-
-    private boolean isDelayed() {
-        return moment.snapshot().get().nodes().values().stream()
-                .filter(NodeStatus::reachable)
-                .mapToLong(NodeStatus::asOfMicros)
-                .max()
-                .stream()
-                .anyMatch(newest -> moment.timeMicros().get() - newest > MAX_ANSWER_AGE_MICROS);
+        return moment.snapshot().get().staleSince(moment.timeMicros().get()).isPresent()
+                ? MomentKind.DELAYED
+                : MomentKind.LIVE;
     }
 }

@@ -22,6 +22,7 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.SurveyResult;
@@ -31,6 +32,8 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -279,5 +282,46 @@ class HealthViewModelTest {
         port.release();
         judged.pulse(FRAME);
         assertThat(judged.verdict().get().orElseThrow().health().state()).isEqualTo(HealthState.HEALTHY);
+    }
+
+    @Test
+    void oldAnswersProveNoHealth() {
+        watch(SampleDeployment.END + 10_000_000);
+        assertThat(state()).as("the next poll may be on its way").isEqualTo(HealthState.HEALTHY);
+
+        health.pulse(2_000_000);
+        assertThat(state()).isEqualTo(HealthState.UNKNOWN);
+        assertThat(reason()).startsWith("No server has answered since");
+
+        watch(SampleDeployment.END);
+        assertThat(state()).isEqualTo(HealthState.HEALTHY);
+    }
+
+    @Test
+    void aPausedViewKeepsARiskThatOnlyTheSurveyFound() {
+        watch(SampleDeployment.START);
+        port.showing(Damage.manyOpenSlots(SampleDeployment.HOST02_6381));
+        health.pulse(Monitor.CALM_PAUSE_MICROS);
+        assertThat(state()).isEqualTo(HealthState.AT_RISK);
+
+        moment.togglePlaying();
+        health.pulse(MINUTE);
+
+        assertThat(state()).isEqualTo(HealthState.AT_RISK);
+    }
+
+    @Test
+    void aKillEndsTheGoodVerdictBeforeTheNextPoll() {
+        RecordedTimeline late = new RecordedTimeline();
+        late.append(sample.timeline().snapshotAt(SampleDeployment.KILL - 1));
+        late.append(new TraceEvent.FaultInjected(SampleDeployment.KILL, new Fault.KillHost("host02")));
+        sample.setTimeline(late);
+        watch(SampleDeployment.KILL - 1);
+        assertThat(state()).isEqualTo(HealthState.HEALTHY);
+
+        watch(SampleDeployment.KILL);
+
+        assertThat(state()).isEqualTo(HealthState.OUTAGE);
+        assertThat(reason()).contains("02:6381", "down");
     }
 }

@@ -9,10 +9,10 @@ import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.junit.jupiter.api.Test;
 
-class PastOutagesTest {
+class PastFindingsTest {
     @Test
     void aMasterWithoutSentinelsIsAtRiskInThePastToo() {
-        PastOutages past = new PastOutages();
+        PastFindings past = new PastFindings();
         Finding unwatched = new ReplicationFinding.NoAutomaticFailover(Sample.M1);
 
         past.note(10, List.of(unwatched, new MembershipFinding.NotAsked(Sample.R1)));
@@ -20,5 +20,15 @@ class PastOutagesTest {
 
         assertThat(past.at(15)).containsExactly(unwatched);
         assertThat(past.at(25)).isEmpty();
+    }
+
+    @Test
+    void aRiskThatThePollsShowedEndsWhenTheyNoLongerDo() {
+        PastFindings past = new PastFindings();
+        Finding down = new MembershipFinding.NodeFailed(Sample.R1, List.of());
+        past.note(10, List.of(down));
+
+        assertThat(past.unpolledRisks(15, then -> List.of(down))).isEmpty();
+        assertThat(past.unpolledRisks(15, then -> List.of())).containsExactly(down);
     }
 }
