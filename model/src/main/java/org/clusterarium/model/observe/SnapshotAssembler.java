@@ -182,11 +182,18 @@ public final class SnapshotAssembler {
         return before.silent(process);
     }
 
+    /** The distance from the master at the top of a chain. It is unknown below a broken link, where a replica equals one that is stale itself. */
     private static OptionalLong lag(ClusterNode node, NodeInfo info, Map<NodeId, NodeObservation> byId) {
-        NodeObservation master = node.masterId().map(byId::get).orElse(null);
-        return master == null
+        NodeObservation above = node.masterId().map(byId::get).orElse(null);
+        // counted, because replicas can follow each other in a circle
+        for (int hops = 0;
+                above != null && above.info().masterLinkUp() && !above.info().master() && hops < byId.size();
+                hops++) {
+            above = above.self().flatMap(ClusterNode::masterId).map(byId::get).orElse(null);
+        }
+        return above == null || !above.info().master()
                 ? OptionalLong.empty()
-                : info.lagBehind(master.info().replicationOffset());
+                : info.lagBehind(above.info().replicationOffset());
     }
 
     private static ClusterHealth health(

@@ -256,7 +256,7 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
     }
 
     /** The master of a node, that master's own master, and so on; at most one for each node. */
-    private Stream<NodeId> mastersAbove(NodeId replica) {
+    public Stream<NodeId> mastersAbove(NodeId replica) {
         return Stream.iterate(
                         node(replica).flatMap(ClusterNode::masterId),
                         Optional::isPresent,

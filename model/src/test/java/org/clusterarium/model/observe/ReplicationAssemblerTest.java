@@ -2,10 +2,15 @@ package org.clusterarium.model.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
@@ -103,5 +108,27 @@ class ReplicationAssemblerTest {
         InfoReply reply = InfoReply.parse(fields.replace(" ", "\r\n"));
         NodeInfo info = NodeInfo.of(reply);
         return NodeObservation.ofServer(address, nowMicros, new ReplicationView(address, info, reply), info, 0);
+    }
+
+    @Test
+    void aChainedReplicaLagsBehindTheFirstMasterAndOnlyWhileTheChainIsWhole() {
+        NodeObservation master = answer(MASTER, FOLLOWED + " master_repl_offset:900");
+        String middle = FOLLOWING + " slave_repl_offset:100 master_link_status:";
+
+        assertThat(lagBelow(master, answer(REPLICA, middle + "up"))).hasValue(800);
+        assertThat(lagBelow(master, answer(REPLICA, middle + "down"))).isEmpty();
+        assertThat(lagBelow(master)).isEmpty();
+    }
+
+    private OptionalLong lagBelow(NodeObservation... above) {
+        NodeAddress last = new NodeAddress("10.0.0.3", 6379, 0);
+        List<NodeObservation> all = new ArrayList<>(List.of(above));
+        all.add(
+                answer(
+                        last,
+                        "run_id:c role:slave master_host:10.0.0.2 master_port:6379 master_link_status:up slave_repl_offset:100"));
+        DeploymentSnapshot now = SnapshotAssembler.assemble(
+                DeploymentSnapshot.EMPTY, assembler.assembleWithout(all, List.of()), Surroundings.REMOTE, 1);
+        return Objects.requireNonNull(now.nodes().get(AddressId.of(last))).lagBytes();
     }
 }

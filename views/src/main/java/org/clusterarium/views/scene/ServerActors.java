@@ -330,14 +330,29 @@ final class ServerActors {
             // servers that only follow each other can be up to date, but take no write
             return words.phrase(Token.DANGER, Refusal.READ_ONLY.key() + ".note");
         }
-        if (node.masterId()
-                .flatMap(topology::node)
-                .filter(master -> moment.isCut(master.address(), node.address()))
-                .isPresent()) {
+        if (isCutFromMaster(node)) {
             // the replica reports its link as up until repl-timeout has passed
             return words.phrase(Token.WARN, "note.cutFromMaster");
         }
         return status(node).map(this::replicationLinkNote).orElse(Phrase.NONE);
+    }
+
+    private boolean isCutFromMaster(ClusterNode node) {
+        return node.masterId()
+                .flatMap(snapshot.topology()::node)
+                .filter(master -> moment.isCut(master.address(), node.address()))
+                .isPresent();
+    }
+
+    /** Whether a replica between this one and the master passes no writes on. */
+    private boolean isChainBroken(NodeId replica) {
+        return snapshot.topology()
+                .mastersAbove(replica)
+                .flatMap(above -> snapshot.topology().node(above).stream())
+                .filter(ClusterNode::isReplica)
+                .anyMatch(above -> isDown(above)
+                        || isCutFromMaster(above)
+                        || status(above).filter(known -> !known.masterLinkUp()).isPresent());
     }
 
     private Phrase replicationLinkNote(NodeStatus replica) {
@@ -345,6 +360,8 @@ final class ServerActors {
             return words.phrase(Token.TEXT, "note.copying");
         } else if (!replica.masterLinkUp()) {
             return words.phrase(Token.WARN, "note.unlinked");
+        } else if (isChainBroken(replica.id())) {
+            return words.phrase(Token.WARN, "note.chainBroken");
         } else if (replica.lagBytes().isEmpty()) {
             return words.phrase(Token.MUTED, "note.linked");
         }

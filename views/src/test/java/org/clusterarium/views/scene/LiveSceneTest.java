@@ -29,6 +29,8 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -393,5 +395,29 @@ class LiveSceneTest {
                                 .orElseThrow()
                                 .slotAt(((Figure.Text) label).box().left())
                         > 2_900);
+    }
+
+    @Test
+    void aReplicaOfAReplicaWithoutLinkGetsNoWrites() {
+        at(SampleDeployment.FAIL);
+        DeploymentSnapshot now = picture.moment().snapshot().get();
+        List<ClusterNode> replicas =
+                now.topology().nodes().stream().filter(ClusterNode::isReplica).toList();
+        ClusterNode last = replicas.stream()
+                .filter(node ->
+                        now.answers(node.id()) && now.answers(node.masterId().orElseThrow()))
+                .findFirst()
+                .orElseThrow();
+
+        // one of the others is dead, and one has lost its master
+        assertThat(replicas).filteredOn(node -> !node.equals(last)).hasSize(2).allSatisfy(middle -> {
+            ClusterTopology chain = now.topology()
+                    .with(now.topology().nodes().stream()
+                            .map(node -> node.equals(last) ? node.asReplicaOf(middle.id()) : node)
+                            .toList());
+            DeploymentSnapshot chained = new DeploymentSnapshot(
+                    now.timeMicros(), chain, now.hosts(), now.nodes(), now.health(), now.probe());
+            assertThat(told(of(chained, LastingFaults.NONE), last.id())).isEqualTo("replica, gets no writes");
+        });
     }
 }
