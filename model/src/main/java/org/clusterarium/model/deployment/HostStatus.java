@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param sinceMicros when that state began
  * @param nodes in port order
  * @param listeners addresses of its servers and Sentinels, if other hosts of a lab have the same IP address; otherwise empty
- * @param names of its servers and Sentinels, as {@link LabNames} gives them; empty for real servers and the simulated copies of those
+ * @param names of its servers and Sentinels, as {@link LabNames} gives them, and outside a cluster of its removed servers; empty for real servers and the simulated copies of those
  * @param aliases host names that some of its servers or Sentinels announce in place of its IP address; empty if there are none
  */
 public record HostStatus(
@@ -43,6 +43,14 @@ public record HostStatus(
     /** Returns a copy in another state. */
     HostStatus with(ProcessState other) {
         return new HostStatus(host, other, sinceMicros, nodes, listeners, names, aliases);
+    }
+
+    /** Whether this server of a lab is no member any more, and only its name is left. */
+    public boolean hasRemoved(NodeId server) {
+        return !nodes.contains(server)
+                && names.map(all -> all.get(server))
+                        .filter(name -> !LabNames.isOfSentinel(name))
+                        .isPresent();
     }
 
     /** Whether the server or Sentinel at this address runs on this host. */

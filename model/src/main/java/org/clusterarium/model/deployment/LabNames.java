@@ -41,6 +41,11 @@ public final class LabNames {
         return of(node).filter(name -> name.equals(shard(name))).isPresent();
     }
 
+    /** Whether this is a name such as S1. */
+    public static boolean isOfSentinel(String name) {
+        return !name.equals(SENTINEL) && shard(name).equals(SENTINEL);
+    }
+
     /** Whether both nodes got their names in the same shard, as A and A2 did. */
     public boolean beganInOneShard(NodeId one, NodeId other) {
         return of(one).isPresent()

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNames;
+import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.recording.RecordingCodec;
 import org.clusterarium.model.topology.NodeId;
@@ -84,5 +85,19 @@ class VirtualNamesTest {
 
     private static Map<NodeId, String> names(DeploymentSnapshot snapshot) {
         return new LabNames(snapshot.hosts()).all();
+    }
+
+    @Test
+    void aRemovedServerKeepsItsNameBecauseSentinelsStillTellOfIt() {
+        VirtualLab lab = sentinels();
+        LabNode first = lab.nodes().getFirst();
+
+        lab.removeNode(first.address());
+        lab.runFor(2 * SECOND);
+
+        assertThat(names(lab.latest())).containsEntry(first.id(), "A");
+        assertThat(names(lab.latest()).keySet())
+                .filteredOn(lab.latest().hosts().getFirst()::hasRemoved)
+                .containsExactly(first.id());
     }
 }

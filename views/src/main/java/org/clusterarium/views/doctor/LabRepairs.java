@@ -119,7 +119,7 @@ final class LabRepairs {
     private Optional<HostStatus> hostOf(NodeId node) {
         return now.hosts().stream()
                 .filter(host -> host.nodes().contains(node)
-                        || host.names().orElse(Map.of()).containsKey(node))
+                        || host.names().orElse(Map.of()).containsKey(node) && !host.hasRemoved(node))
                 .findFirst();
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
@@ -26,10 +27,14 @@ public record Mark(long timeMicros, MarkKind kind, NodeId lane, Optional<NodeId>
     /** Tells a removal from a kill, which are the same event: no fault has ended the process, and its node is gone by now. */
     Mark explainedBy(Timeline timeline) {
         boolean isRemoval = kind == MarkKind.KILLED
-                && !NodeNames.of(timeline.snapshotAt(Long.MAX_VALUE)).isKnown(lane)
+                && isGone(timeline.snapshotAt(Long.MAX_VALUE))
                 && timeline.events(timeMicros - NEAR_MICROS, timeMicros + NEAR_MICROS).stream()
                         .noneMatch(TraceEvent.FaultInjected.class::isInstance);
         return isRemoval ? new Mark(timeMicros, MarkKind.REMOVED, lane, other, detail) : this;
+    }
+
+    private boolean isGone(DeploymentSnapshot now) {
+        return !NodeNames.of(now).isKnown(lane) || now.hosts().stream().anyMatch(host -> host.hasRemoved(lane));
     }
 
     /** Returns a copy at another time. */

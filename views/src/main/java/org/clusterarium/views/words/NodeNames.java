@@ -169,6 +169,7 @@ public final class NodeNames {
                 .filter(named -> snapshot.topology().node(named.getKey()).isEmpty()
                         && snapshot.sentinels().byKey(named.getKey()).isEmpty())
                 .map(Map.Entry::getValue)
+                .filter(LabNames::isOfSentinel)
                 .reduce((older, newer) -> newer);
     }
 
