@@ -161,9 +161,13 @@ final class HostFigures {
         }
         String name = host.host().name();
         boolean isOff = host.state() == ProcessState.KILLED;
+        // it has no process to kill or boot; a host of the user's own servers has no name
+        boolean isEmptyLabHost = moment.isLab()
+                && host.nodes().isEmpty()
+                && !name.equals(host.host().address());
         List<Switch.Kind> kinds = moment.isLab() && host.state() != ProcessState.UNKNOWN
                 ? List.of(Switch.Kind.MENU, isOff ? Switch.Kind.BOOT : Switch.Kind.KILL, Switch.Kind.ADD_NODE)
-                : List.of(Switch.Kind.MENU);
+                : isEmptyLabHost ? List.of(Switch.Kind.MENU, Switch.Kind.ADD_NODE) : List.of(Switch.Kind.MENU);
         for (Switch.Kind kind : kinds) {
             boolean isPower = kind == Switch.Kind.KILL || kind == Switch.Kind.BOOT;
             double width = isPower && footer.width() >= WIDE_FOOTER_WIDTH ? POWER_WIDTH : BUTTON;
