@@ -283,6 +283,8 @@ public enum PlanObstacle {
     PRIORITY_UNREAD("the Sentinels have not read the new replica-priority of {0} yet"),
     SENTINEL_NEEDS_IP(
             "Sentinel {0} refuses the host name: {1}. Use the IP address, or send SENTINEL CONFIG SET resolve-hostnames yes to all Sentinels and try again"),
+    SENTINEL_TAKES_ONLY_IP(
+            "Sentinel {0} refuses the host name: {1}. Use the IP address. Host names need Sentinel 6.2 or later"),
     FAILOVER_GIVEN_UP("Sentinel {0} gave up the failover, and no replica was promoted. Its log tells why"),
     LINK_TOO_OLD(
             "Sentinel {0} refuses the replica, because it lost its master {1} s ago. To accept its data, send {2} to this Sentinel and try again. Then set it back to {3}"),

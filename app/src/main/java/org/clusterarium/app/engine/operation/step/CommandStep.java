@@ -71,11 +71,12 @@ record CommandStep(
                     reply.isOk() || !alreadyDone.isEmpty() && reply.complaint().contains(alreadyDone);
             PlanObstacle what = reply.answered() ? PlanObstacle.SENTINEL_REFUSES : PlanObstacle.GIVES_NO_ANSWER;
             boolean isNameRefused = reply.complaint().contains("Invalid IP address");
+            // only a Sentinel that has resolve-hostnames mentions names
+            PlanObstacle nameHint = reply.complaint().contains("hostname")
+                    ? PlanObstacle.SENTINEL_NEEDS_IP
+                    : PlanObstacle.SENTINEL_TAKES_ONLY_IP;
             return failureUnless(
-                    isDone,
-                    isNameRefused ? PlanObstacle.SENTINEL_NEEDS_IP : what,
-                    sentinel.hostAndPort(),
-                    Reason.fromReply(reply));
+                    isDone, isNameRefused ? nameHint : what, sentinel.hostAndPort(), Reason.fromReply(reply));
         });
     }
 
