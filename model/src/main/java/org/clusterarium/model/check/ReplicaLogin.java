@@ -99,6 +99,11 @@ public final class ReplicaLogin {
         return Stream.of(accepted.split(" ")).noneMatch(one -> one.equals(login) || one.equals(anyPassword));
     }
 
+    /** Whether a server refuses a client that does not log in; false if unknown. */
+    static boolean needsPassword(Map<String, String> settings) {
+        return isRefused(Map.of(SENT, WITHOUT_PASSWORD), settings);
+    }
+
     /** The labels of the passwords that a server accepts for a user, or {@link #ANY}; none if they are unknown. */
     static Set<String> passwordsOf(String user, Map<String, String> settings) {
         return Stream.of(settings.getOrDefault(ACCEPTED, "").split(" "))

@@ -252,7 +252,7 @@ public final class ReplicationCheck {
                         owner -> UserLogins.of(observation.settingsOf(owner)),
                         LinkedHashMap::new,
                         Collectors.toList()));
-        byUsers.remove(UserLogins.UNKNOWN);
+        byUsers.keySet().removeIf(logins -> logins.passwords().isEmpty());
         return byUsers.values().stream()
                 .max(Comparator.comparingInt(List::size))
                 .map(List::getFirst);

@@ -12,9 +12,10 @@ import java.util.stream.Stream;
  * The users that can log in to one server, with labels for their passwords. Only logins that came through one gateway can be compared.
  *
  * @param passwords for each user; an empty set if its passwords are unknown. The map is empty if the users are unknown
+ * @param needsPassword whether the server is known to refuse a client that does not log in
  */
-public record UserLogins(Map<String, Set<String>> passwords) {
-    public static final UserLogins UNKNOWN = new UserLogins(Map.of());
+public record UserLogins(Map<String, Set<String>> passwords, boolean needsPassword) {
+    public static final UserLogins UNKNOWN = new UserLogins(Map.of(), false);
 
     public UserLogins {
         passwords = Collections.unmodifiableMap(new TreeMap<>(passwords));
@@ -22,10 +23,12 @@ public record UserLogins(Map<String, Set<String>> passwords) {
 
     /** Reads the entries of {@link ConfigurationCheck#USERS} and {@link ReplicaLogin#settings} among the settings of a server. */
     public static UserLogins of(Map<String, String> settings) {
-        return new UserLogins(Stream.ofNullable(settings.get(ConfigurationCheck.USERS))
-                .flatMap(names -> Stream.of(names.split(" ")))
-                .distinct()
-                .collect(Collectors.toMap(user -> user, user -> ReplicaLogin.passwordsOf(user, settings))));
+        return new UserLogins(
+                Stream.ofNullable(settings.get(ConfigurationCheck.USERS))
+                        .flatMap(names -> Stream.of(names.split(" ")))
+                        .distinct()
+                        .collect(Collectors.toMap(user -> user, user -> ReplicaLogin.passwordsOf(user, settings))),
+                ReplicaLogin.needsPassword(settings));
     }
 
     /** The users that another server lacks; none if its users are unknown. */

@@ -327,4 +327,9 @@ public sealed interface Risk {
     @WireName("DifferingCopiesDeleted")
     @Rated(Level.HIGH)
     record DifferingCopiesDeleted(NodeId node, NodeId owner) implements Risk {}
+
+    /** The master needs a password, but a plan holds no secrets. A Sentinel that begins to watch it under this name considers it down. */
+    @WireName("SentinelLacksPassword")
+    @Rated(Level.MEDIUM)
+    record SentinelLacksPassword(NodeId master, String name) implements Risk {}
 }

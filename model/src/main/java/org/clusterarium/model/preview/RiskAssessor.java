@@ -31,6 +31,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.plan.UndoPlanner;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -249,6 +250,7 @@ final class RiskAssessor {
                 assessSuccessor(failover.master(), failover.replica());
                 assessHandover(failover.master(), failover.replica(), failover.mode());
             }
+            case SentinelStep.Monitor monitor -> assess(monitor);
             case SentinelStep.Reset reset -> assess(reset);
             case SentinelStep.Remove remove when plan.kind() == PlanKind.REMOVE_NODE -> assess(remove);
             case PlanStep.Configure set
@@ -401,6 +403,14 @@ final class RiskAssessor {
                         picture.topology().replicasOf(old).stream().map(ClusterNode::id))
                 .filter(node -> !node.equals(successor))
                 .forEach(node -> assessVersions(node, successor));
+    }
+
+    private void assess(SentinelStep.Monitor monitor) {
+        NodeId master = AddressId.of(monitor.master());
+        Risk risk = new Risk.SentinelLacksPassword(master, monitor.name());
+        if (picture.factsOf(master).logins().needsPassword() && !risks.contains(risk)) {
+            risks.add(risk);
+        }
     }
 
     private void assess(SentinelStep.Remove remove) {

@@ -183,4 +183,16 @@ class ReplicaSettingCheckTest {
                 Map.of(),
                 Map.of(id(0), master, id(3), replica)));
     }
+
+    @Test
+    void aServerNeedsAPasswordUnlessItsDefaultUserHasNone() {
+        assertThat(Stream.of(
+                                login("", "", "secret", DENIED),
+                                login("", "", "", texts("user default on " + HASH)),
+                                login("", "", "", texts("user default on nopass")),
+                                Map.<String, String>of())
+                        .map(UserLogins::of)
+                        .map(UserLogins::needsPassword))
+                .containsExactly(true, true, false, false);
+    }
 }

@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.check.UserLogins;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
@@ -368,5 +371,31 @@ class SentinelPlannerTest {
                 .filteredOn(SentinelStep.Prefer.class::isInstance)
                 .extracting(step -> ((SentinelStep.Prefer) step).replica())
                 .containsExactly(server(1), server(1));
+    }
+
+    @Test
+    void watchingAMasterThatNeedsAPasswordIsARisk() {
+        Risk risk = new Risk.SentinelLacksPassword(server(9), "shop");
+
+        assertThat(risksOfWatching(true)).containsOnlyOnce(risk);
+        assertThat(risksOfWatching(false)).doesNotContain(risk);
+    }
+
+    private static List<Risk> risksOfWatching(boolean needsPassword) {
+        ClusterPicture seen = picture(new Sentinels(3));
+        ServerState master = ServerState.UNKNOWN.with(new ServerState.Probes(
+                0,
+                false,
+                Set.of(),
+                0,
+                0,
+                Optional.empty(),
+                ServerState.ConfigAccess.NOT_FORBIDDEN,
+                new UserLogins(Map.of(), needsPassword)));
+        ClusterPicture picture = new ClusterPicture(
+                seen.topology(), seen.hosts(), Map.of(server(9), master), seen.figures(), seen.watching());
+        return PlanPreview.of(
+                        SentinelPlanner.monitor(picture, "shop", Sentinels.server(9), 2), picture, MoveRates.DEFAULT)
+                .risks();
     }
 }

@@ -187,8 +187,7 @@ public final class PlanWords {
             case Risk.WaitsForReplicas(var slots, var millis) -> of(slots, quantities.duration(millis));
             case Risk.Memory(var target, var after, var max, var guess) ->
                 of(target, quantities.bytes(after), quantities.bytes(max));
-            case Risk.Lag(var replica, var master, var bytes, var waits) ->
-                of(replica, master, quantities.bytes(bytes));
+            case Risk.Lag(var replica, var master, var lag, var waits) -> of(replica, master, quantities.bytes(lag));
             case Risk.NoVotes(var replica) -> of(replica);
             case Risk.KeysStay(var source, var target) -> of(source, target);
             case Risk.KeysMissing(var replica, var master, var keys, var all) -> of(replica, master, keys, all);
@@ -215,6 +214,7 @@ public final class PlanWords {
             case Risk.SlotsInherited(var node, var slots, var failed) -> of(node, slots, failed);
             case Risk.KeysInTheWay(var target, var slots) -> of(target, slots);
             case Risk.MovedKeysGivenUp(var target, var slots) -> of(target, slots);
+            case Risk.SentinelLacksPassword(var master, var name) -> of(master, name);
             case Risk.DifferingCopiesDeleted(var node, var owner) -> of(node, owner);
             case Risk.SuccessorInferred(var successor, var target) -> of(successor, target);
             case Risk.Irreversible(PlanStep.Forget forget) -> of(forget.node());
