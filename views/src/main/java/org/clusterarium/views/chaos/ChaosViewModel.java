@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.watch.Deployment;
@@ -102,6 +103,16 @@ public final class ChaosViewModel {
                 || hosts.get().stream()
                         .flatMap(host -> host.nodes().stream())
                         .anyMatch(HostControl.NodeControl::canResume);
+    }
+
+    /** The key of the hint shown while there is no story. Servers without slots have no failover to show. */
+    public static String hintKey(DeploymentSnapshot now) {
+        ClusterTopology servers = now.topology();
+        return servers.has(Capability.SLOTS)
+                        && !servers.nodes().isEmpty()
+                        && servers.owners().isEmpty()
+                ? "story.none.uncreated"
+                : "story.none";
     }
 
     /** Whether a story is told that has not ended: its fault is not repaired yet, or it is being replayed. */

@@ -114,6 +114,11 @@ public final class ReportView extends VBox {
         }
     }
 
+    /** Replaces the text shown while there is no story. */
+    public void setPlaceholder(String placeholder) {
+        none.setText(placeholder);
+    }
+
     private void replay() {
         moment.seek(shown.startMicros() - LEAD_MICROS);
         moment.play(Math.min(1, moment.speed().get()));

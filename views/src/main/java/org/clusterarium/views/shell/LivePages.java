@@ -51,6 +51,10 @@ final class LivePages {
                 () -> panel.setCrowded(model.isStoryOpen() && page.getHeight() < MIN_HEIGHT_FOR_BOTH * window.em());
         Subscription updates = Subscription.combine(
                 model.report().subscribe(story::show),
+                window.moment()
+                        .snapshot()
+                        .map(ChaosViewModel::hintKey)
+                        .subscribe(key -> story.setPlaceholder(texts.get(key))),
                 Changes.follow(share, model.report(), model.hosts(), model.displaced(), page.heightProperty()),
                 window.navigation().chaos().subscribe(isOpen -> Parts.show(faults, isOpen)),
                 panel::dispose);

@@ -17,6 +17,7 @@ import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
@@ -207,5 +208,20 @@ class ChaosViewModelTest {
 
     private List<String> sentences() {
         return chaos.report().get().story().stream().map(StorySentence::text).toList();
+    }
+
+    @Test
+    void emptyServersNeedAClusterBeforeAFailover() {
+        DeploymentSnapshot formed =
+                new SampleDeployment(SampleDeployment.END).timeline().snapshotAt(SampleDeployment.START);
+        ClusterTopology empty = formed.topology()
+                .with(formed.topology().masters().stream()
+                        .map(node -> node.withSlots(SlotSet.EMPTY))
+                        .toList());
+
+        assertThat(ChaosViewModel.hintKey(formed)).isEqualTo("story.none");
+        assertThat(ChaosViewModel.hintKey(new DeploymentSnapshot(
+                        1, empty, formed.hosts(), formed.nodes(), formed.health(), formed.probe())))
+                .isEqualTo("story.none.uncreated");
     }
 }
