@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterTopology;
 
@@ -93,6 +94,24 @@ public record OperationProgress(
                 byServers,
                 waitsForPerson,
                 awaited,
+                problem);
+    }
+
+    /** Returns a copy that does not report that no key moves. */
+    public OperationProgress withoutStall() {
+        return new OperationProgress(
+                state,
+                doneSlots,
+                allSlots,
+                slotsByStep,
+                movedKeys,
+                travelling,
+                elapsedMillis,
+                remainingMillis,
+                pace,
+                byServers,
+                waitsForPerson,
+                awaited.filter(why -> why.what() != PlanObstacle.NOTHING_MOVES),
                 problem);
     }
 

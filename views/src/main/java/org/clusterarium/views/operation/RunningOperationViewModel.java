@@ -143,8 +143,11 @@ public final class RunningOperationViewModel {
     }
 
     private Optional<OperationProgress> current() {
+        // a stall is measured in wall time, which goes on while a simulation is paused
+        boolean isTimeStopped = moment.clock().filter(time -> time.speed() == 0).isPresent();
         return moment.operations()
                 .flatMap(Operations::current)
+                .map(progress -> isTimeStopped ? progress.withoutStall() : progress)
                 // a failed operation that could not be ended stays visible
                 .filter(progress -> progress.state().phase() == OperationPhase.FAILED
                         || !dismissedIds.contains(progress.state().operation().id()))

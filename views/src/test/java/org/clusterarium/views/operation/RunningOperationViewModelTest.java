@@ -5,6 +5,7 @@ import static org.clusterarium.views.SampleDeployment.HOST01_6381;
 import static org.clusterarium.views.SampleDeployment.HOST02_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +28,8 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -283,5 +286,27 @@ class RunningOperationViewModelTest {
         running.stageUndo();
         assertThat(operations.staged().staged().get()).isPresent();
         assertThat(running.shown().get()).isEmpty();
+    }
+
+    @Test
+    void aMoveIsNotStalledWhileItsSimulationIsPaused() {
+        port.asks(Reason.of(PlanObstacle.NOTHING_MOVES));
+
+        simulateAt(0);
+        assertThat(shown().progress().awaited()).isEmpty();
+        simulateAt(1);
+        assertThat(shown().progress().awaited()).isPresent();
+    }
+
+    private void simulateAt(double speed) {
+        ClassLoader loader = getClass().getClassLoader();
+        Object clock = Proxy.newProxyInstance(
+                loader, new Class<?>[] {SimulationClock.class}, (proxy, method, arguments) -> speed);
+        moment.deployment().set(Optional.of((Deployment) Proxy.newProxyInstance(
+                loader,
+                new Class<?>[] {Deployment.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("clock") ? Optional.of(clock) : method.invoke(sample, arguments))));
+        running.refresh();
     }
 }
