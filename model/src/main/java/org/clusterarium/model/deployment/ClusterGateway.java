@@ -168,10 +168,11 @@ public interface ClusterGateway extends AutoCloseable {
      * @param answered commands that the node has answered
      * @param begun key moves started between any servers; these send each other commands that cannot be counted
      * @param ended key moves finished
+     * @param byServers commands about atomic migrations, whose keys arrive at the target as ordinary writes
      */
-    record OwnCommands(long answered, long begun, long ended) {
+    record OwnCommands(long answered, long begun, long ended, long byServers) {
         /** The count of a gateway that does not count. */
-        public static final OwnCommands NONE = new OwnCommands(0, 0, 0);
+        public static final OwnCommands NONE = new OwnCommands(0, 0, 0, 0);
 
         /** The number of own commands since an earlier count; {@link Double#NaN} if keys moved meanwhile. */
         public double since(OwnCommands earlier) {
@@ -193,11 +194,16 @@ public interface ClusterGateway extends AutoCloseable {
         private final Map<String, AtomicLong> answered = new ConcurrentHashMap<>();
         private final AtomicLong movesBegun = new AtomicLong();
         private final AtomicLong movesEnded = new AtomicLong();
+        private final AtomicLong byServers = new AtomicLong();
 
         /** @param isWatching whether the commands only watch: a check also asks for migrations when none runs */
         public void sending(List<NodeCommand> commands, boolean isWatching) {
             if (!isWatching && isMoving(commands)) {
                 movesBegun.incrementAndGet();
+                byServers.addAndGet(commands.stream()
+                        .filter(command ->
+                                command.name().equals("CLUSTER") && MOVING.contains("CLUSTER " + command.subcommand()))
+                        .count());
             }
         }
 
@@ -214,7 +220,7 @@ public interface ClusterGateway extends AutoCloseable {
             AtomicLong count = answered.get(node.hostAndPort());
             // read the ended moves first, so that a move that ends between the two reads still counts as running
             long endedSoFar = movesEnded.get();
-            return new OwnCommands(count == null ? 0 : count.get(), movesBegun.get(), endedSoFar);
+            return new OwnCommands(count == null ? 0 : count.get(), movesBegun.get(), endedSoFar, byServers.get());
         }
 
         private static boolean isMoving(List<NodeCommand> commands) {

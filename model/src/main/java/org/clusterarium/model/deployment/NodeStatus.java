@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param keys keys in all databases
  * @param usedMemoryBytes as INFO memory reports it
  * @param opsPerSecond commands of clients other than this program per second, between the last two polls, on a replica the keys that they read;
- *     {@link Double#NaN} if it is unknown: at first for a replica, and while keys move, for which servers send each other commands
+ *     {@link Double#NaN} if it is unknown: at first for a replica, at the start of a move, and during an atomic migration
  * @param replicationOffset bytes produced (master) or processed (replica)
  * @param lagBytes a replica's distance from its master, empty for masters or when unknown
  * @param masterLinkUp for a replica, whether its replication link is up

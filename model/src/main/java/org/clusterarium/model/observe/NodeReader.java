@@ -31,6 +31,11 @@ public final class NodeReader {
     private static final List<NodeCommand> QUESTIONS =
             List.of(NodeCommand.of("CLUSTER", "NODES"), NodeCommand.of("CLUSTER", "INFO"), NodeCommand.of("INFO"));
     private static final NodeCommand FIGURES = QUESTIONS.get(2);
+    /** Servers before 7.0 take only one name of a section. */
+    private static final NodeCommand FIGURES_WITH_COMMANDS = NodeCommand.of("INFO", "all");
+    /** A move pauses between its parts, so it counts as going on for this long after its last key. */
+    private static final long MOVE_GAP_MICROS = 5_000_000;
+
     private static final double MICROS_PER_SECOND = 1_000_000;
 
     /** Between two polls that follow each other at once, a single command would look like hundreds per second. */
@@ -43,6 +48,8 @@ public final class NodeReader {
     private final Map<NodeAddress, TroubleKind> troubles = new ConcurrentHashMap<>();
     private final KnownNodeLines lines = new KnownNodeLines();
     private final Map<NodeAddress, RateBase> rateBases = new ConcurrentHashMap<>();
+    private final RatesDuringMoves duringMoves = new RatesDuringMoves();
+    private volatile long movingUntilMicros = Long.MIN_VALUE;
 
     /**
      * The poll from which the next rate of a node is measured.
@@ -84,7 +91,7 @@ public final class NodeReader {
      */
     public CompletionStage<Optional<NodeObservation>> read(NodeAddress address, Optional<NodeObservation> before) {
         // pipelined, so that a hanging server costs only one timeout
-        return gateway.sendAll(address, QUESTIONS)
+        return gateway.sendAll(address, List.of(QUESTIONS.get(0), QUESTIONS.get(1), figuresQuestion(address)))
                 .thenCompose(replies -> settings.refresh(replies.get(2), address, before.isEmpty())
                         .thenApply(any -> replies))
                 .thenCompose(replies -> observation(address, replies.get(0), replies.get(1), replies.get(2), before))
@@ -102,7 +109,7 @@ public final class NodeReader {
      * @param before the last observation of the node
      */
     public CompletionStage<Optional<NodeObservation>> readFigures(NodeAddress address, NodeObservation before) {
-        return gateway.send(address, FIGURES)
+        return gateway.send(address, figuresQuestion(address))
                 .thenCompose(reply ->
                         settings.refresh(reply, address, false).thenCompose(any -> figures(address, reply, before)))
                 .exceptionally(failure -> reportFailure(address, failure));
@@ -129,14 +136,15 @@ public final class NodeReader {
         if (!(reply instanceof NodeReply.Text text)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        NodeInfo info = NodeInfo.of(settings.addTo(InfoReply.parse(text.utf8()), address));
+        InfoReply figures = settings.addTo(InfoReply.parse(text.utf8()), address);
+        NodeInfo info = NodeInfo.of(figures);
         boolean hasRestartedOrChangedRole = info.master() != before.info().master()
                 || !info.runId().equals(before.info().runId())
                 || info.commandsProcessed() < before.info().commandsProcessed();
         return hasRestartedOrChangedRole
                 ? read(address, Optional.of(before))
-                : CompletableFuture.completedFuture(Optional.of(
-                        before.withFigures(now, info, opsPerSecond(address, info, now, Optional.of(before), 1))));
+                : CompletableFuture.completedFuture(Optional.of(before.withFigures(
+                        now, info, opsPerSecond(address, figures, info, now, Optional.of(before), 1))));
     }
 
     private CompletionStage<Optional<NodeObservation>> observation(
@@ -193,7 +201,7 @@ public final class NodeReader {
                         address),
                 info,
                 state,
-                opsPerSecond(address, info, now, before, QUESTIONS.size()));
+                opsPerSecond(address, figures, info, now, before, QUESTIONS.size()));
     }
 
     /** Fills in the address of a node that has never met another and so does not know its own. It must be an IP address, as CLUSTER MEET accepts no names. */
@@ -211,7 +219,7 @@ public final class NodeReader {
         NodeInfo info = NodeInfo.of(figures);
         ReplicationView view = new ReplicationView(context.announced(address), info, figures);
         long now = nowMicros.getAsLong();
-        double ops = opsPerSecond(address, info, now, before, QUESTIONS.size());
+        double ops = opsPerSecond(address, figures, info, now, before, QUESTIONS.size());
         return NodeObservation.ofServer(address, now, view, info, ops);
     }
 
@@ -230,7 +238,12 @@ public final class NodeReader {
      * @param asked number of commands in this poll; used where the gateway does not count
      */
     private double opsPerSecond(
-            NodeAddress address, NodeInfo info, long now, Optional<NodeObservation> before, int asked) {
+            NodeAddress address,
+            InfoReply figures,
+            NodeInfo info,
+            long now,
+            Optional<NodeObservation> before,
+            int asked) {
         OwnCommands ours = gateway.ownCommands(address);
         RateBase base = before.map(last -> rateBase(address, last, ours)).orElse(null);
         if (base != null && now - base.timeMicros() < MIN_RATE_MICROS) {
@@ -240,17 +253,31 @@ public final class NodeReader {
                     new RateBase(base.timeMicros(), base.info(), base.ours(), base.asked() + asked, base.rate()));
             return base.rate();
         }
+        double besideMove = duringMoves.next(address, figures, now);
         double rate = info.master() ? info.opsPerSecond() : Double.NaN;
         if (base != null) {
             NodeInfo last = base.info();
             double commands = info.commandsProcessed()
                     - last.commandsProcessed()
                     - Math.max(base.asked() + asked, ours.since(base.ours()));
+            if (Double.isNaN(commands) && ours.byServers() == base.ours().byServers()) {
+                commands = besideMove * (now - base.timeMicros()) / MICROS_PER_SECOND;
+            }
             double byClients = info.master() ? commands : Math.min(commands, info.keysRead() - last.keysRead());
             rate = Math.max(0, byClients * MICROS_PER_SECOND / (now - base.timeMicros()));
         }
         rateBases.put(address, new RateBase(now, info, ours, 0, rate));
         return rate;
+    }
+
+    /** Asks for the statistics of commands only while keys move, because they make the reply much longer. */
+    private NodeCommand figuresQuestion(NodeAddress address) {
+        RateBase base = rateBases.get(address);
+        long now = nowMicros.getAsLong();
+        if (base != null && Double.isNaN(gateway.ownCommands(address).since(base.ours()))) {
+            movingUntilMicros = now + MOVE_GAP_MICROS;
+        }
+        return now < movingUntilMicros ? FIGURES_WITH_COMMANDS : FIGURES;
     }
 
     /** The last poll, or an earlier one if the polls since have followed it too soon for a rate. */

@@ -79,6 +79,26 @@ class ClientCommandsTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void clientsAreCountedWhileKeysMove(TestServer server) {
+        try (RedisProcess master = RedisProcess.start(server);
+                ServerGateway mover = gateway();
+                ServerGateway others = gateway()) {
+            NodeReader reader = new NodeReader(mover, clock::get, new NoContext());
+            NodeObservation last = read(reader, master, Optional.empty());
+            for (int poll = 0; poll < 2; poll++) {
+                send(mover, master, WRITES, NodeCommand.of("DEL", "moved"));
+                // stands for the commands of a move that its gateway does not see
+                send(others, master, WRITES, NodeCommand.of("PTTL", "moved"));
+                send(others, master, READS, NodeCommand.of("GET", "key"));
+                clock.addAndGet(1_000_000);
+                last = read(reader, master, Optional.of(last));
+            }
+            assertThat(last.opsPerSecond()).isEqualTo(READS);
+        }
+    }
+
     private static ServerGateway gateway() {
         return new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
     }

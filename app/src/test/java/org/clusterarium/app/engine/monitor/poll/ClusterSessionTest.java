@@ -112,8 +112,8 @@ class ClusterSessionTest {
                     .as("a check moves no keys")
                     .isPositive();
 
-            Await.until("nobody can tell while keys move", () -> {
-                gateway.send(servers.server(0).address(), NodeCommand.of("DEL", "key"))
+            Await.until("nobody can tell during an atomic migration", () -> {
+                gateway.send(servers.server(0).address(), NodeCommand.of("CLUSTER", "GETSLOTMIGRATIONS"))
                         .toCompletableFuture()
                         .join();
                 return rates.getLast().isNaN();
