@@ -31,7 +31,7 @@ public final class ParticlePositions {
     public static final long MAX_SHOWN_MICROS = 2_500_000;
 
     /** Where a lost message stops, from 0 at the sender to 1 at the receiver. */
-    private static final double LOSS_PROGRESS = 0.56;
+    static final double LOSS_PROGRESS = 0.56;
 
     /** Where a message waits that is neither received nor lost. */
     private static final double WAIT_PROGRESS = 0.88;

@@ -90,9 +90,7 @@ public final class SentinelMessages {
         if (messages.reports.isEmpty()) {
             return messages.particles;
         }
-        Reach reach = new Reach(
-                timeline.snapshotAt(nowMicros),
-                LastingFaults.at(timeline, nowMicros).cutOff());
+        Reach reach = Reach.at(timeline, nowMicros);
         for (long from = second - 2 * SECOND; from <= second; from += SECOND) {
             for (SentinelReport sentinel : timeline.snapshotAt(from).sentinels().all()) {
                 messages.ping(sentinel, reach, from, nowMicros);
@@ -103,6 +101,12 @@ public final class SentinelMessages {
 
     /** Which servers can answer which Sentinels now. A Sentinel's own report shows a failure only seconds later. */
     private record Reach(DeploymentSnapshot now, Set<String> cutOffHosts) {
+        static Reach at(Timeline timeline, long micros) {
+            return new Reach(
+                    timeline.snapshotAt(micros),
+                    LastingFaults.at(timeline, micros).cutOff());
+        }
+
         boolean isRunning(NodeAddress sentinel) {
             return host(sentinel)
                     .filter(host -> host.state() == ProcessState.KILLED || host.state() == ProcessState.PAUSED)
@@ -206,8 +210,20 @@ public final class SentinelMessages {
         flights.add(new SlowMotion.Flight(sentMicros, start, start + FLIGHT_MICROS));
         double progress = (messageMicros - start) / (double) FLIGHT_MICROS;
         if (progress >= 0 && progress < 1) {
-            particles.add(new Particle(kind, from, to, start, progress, 0, true, about, Optional.empty()));
+            double reached =
+                    isCut(from, to, sentMicros) ? Math.min(progress, ParticlePositions.LOSS_PROGRESS) : progress;
+            double fadeOut = (progress - reached) / (1 - reached);
+            particles.add(new Particle(kind, from, to, start, reached, fadeOut, true, about, Optional.empty()));
         }
+    }
+
+    /** Whether a lab had cut the network between two Sentinels at this time. */
+    private boolean isCut(NodeId one, NodeId other, long micros) {
+        Reach reach = Reach.at(timeline, micros);
+        return reports.byKey(one)
+                .flatMap(from -> reports.byKey(other)
+                        .filter(to -> reach.isCutOff(from.address()) != reach.isCutOff(to.address())))
+                .isPresent();
     }
 
     /** Adds one ping and its reply per second and server, at the same offset within the second as the last real reply. */

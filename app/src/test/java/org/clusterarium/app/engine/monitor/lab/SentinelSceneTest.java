@@ -9,7 +9,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -103,6 +105,27 @@ class SentinelSceneTest {
         }
 
         assertThat(labels).containsExactly("Sentinel, leader");
+    }
+
+    @Test
+    void aQuestionDoesNotCrossACut() {
+        lab.runFor(3 * SECOND);
+        long cut = lab.nowMicros();
+        lab.inject(new Fault.Partition(List.of("host01")));
+        lab.runFor(10 * SECOND);
+        NodeId alone = lab.latest().sentinels().all().stream()
+                .filter(one -> lab.latest().hosts().getFirst().has(one.address()))
+                .findFirst()
+                .orElseThrow()
+                .key();
+
+        assertThat(LongStream.iterate(cut, now -> now < lab.nowMicros(), now -> now + FRAME)
+                        .boxed()
+                        .flatMap(now -> SentinelMessages.at(lab.timeline(), now, now).stream()))
+                .filteredOn(message ->
+                        message.kind() == MessageKind.IS_DOWN && message.to().equals(alone))
+                .anyMatch(message -> message.fadeOut() > 0)
+                .allMatch(message -> message.progress() < 0.6);
     }
 
     private void read(long now) {
