@@ -38,8 +38,16 @@ public final class KeySpaceWords {
                 .map(prefix -> texts.get(
                         isOutweighed(prefix, report) ? "largest.prefix.minor" : "largest.prefix",
                         pattern(prefix.name()),
-                        share(prefix.bytes(), report)))
+                        share(bytesUnder(prefix, report), report)))
                 .orElseGet(() -> texts.get(report.all().keys() == 0 ? "none" : "mixed"));
+    }
+
+    /** The pattern of a prefix also matches the groups of longer prefixes. */
+    private static long bytesUnder(KeyGroup prefix, KeyReport report) {
+        return report.prefixes().stream()
+                .filter(other -> other.name().startsWith(prefix.name()))
+                .mapToLong(KeyGroup::bytes)
+                .sum();
     }
 
     /** Whether a single key, or the keys without a prefix, take more memory. */
