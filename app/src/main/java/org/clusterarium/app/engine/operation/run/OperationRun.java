@@ -20,6 +20,7 @@ import org.clusterarium.app.engine.operation.step.StepContext;
 import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.AtomicMove;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.Operation.OperationStep;
@@ -349,7 +350,10 @@ public final class OperationRun implements AutoCloseable {
             one.pause();
         }
         return () -> {
-            Thread.currentThread().setPriority(Thread.MIN_PRIORITY);
+            // a move gives way to real servers and their clients; in a lab, the animation would starve it
+            if (context.gateway().mode() != ConnectionMode.LAB) {
+                Thread.currentThread().setPriority(Thread.MIN_PRIORITY);
+            }
             try {
                 go.go(one);
             } finally {
