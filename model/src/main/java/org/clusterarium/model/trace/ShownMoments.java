@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -14,6 +15,7 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SlotSet;
 
 /** Finds the moment at which the picture shows an event. Nodes are drawn as the last poll saw them, so the picture is still healthy at the moment of a kill. */
 public final class ShownMoments {
@@ -87,7 +89,14 @@ public final class ShownMoments {
         nodes.replaceAll((id, status) -> !status.process().isHalted() && isHit.test(hosts.getOrDefault(id, ""), id)
                 ? status.silent(state)
                 : status);
-        return poll.withNodes(nodes);
+        if (nodes.equals(poll.nodes())) {
+            return poll;
+        }
+        DeploymentSnapshot after = poll.withNodes(nodes);
+        SlotSet lost = SlotSet.union(
+                nodes.keySet().stream().filter(id -> !after.answers(id)).map(poll.topology()::slotsOf));
+        ClusterHealth health = poll.health();
+        return after.with(new ClusterHealth(health.ok(), health.coveredSlots().minus(lost), health.currentEpoch()));
     }
 
     private static boolean missesChange(DeploymentSnapshot poll, List<TraceEvent> events) {

@@ -20,6 +20,7 @@ import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.KeyTrail;
 import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
@@ -75,7 +76,7 @@ public record Moment(
     /** Builds a moment from the deployment's timeline alone, without findings or a running operation. */
     public static Moment of(Deployment deployment, long nowMicros, ShardNumbering shards) {
         Timeline past = deployment.timeline();
-        DeploymentSnapshot snapshot = past.snapshotAt(nowMicros);
+        DeploymentSnapshot snapshot = ShownMoments.withStops(past.snapshotAt(nowMicros), past, nowMicros);
         // from the start of the record, so that the picture is the same whenever the user opens it
         DeploymentSnapshot start = past.snapshotAt(Long.MIN_VALUE);
         Set<NodeId> first = serving(start);
