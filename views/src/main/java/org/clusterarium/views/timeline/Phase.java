@@ -180,18 +180,17 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 .orElse(phases);
     }
 
-    /** Ends a suspicion of nodes that were removed. A Sentinel sends no -sdown for a node that it forgets. */
+    /** Ends a suspicion at SENTINEL RESET, for which a Sentinel sends no -sdown. */
     private static List<Phase> withForgottenSuspects(
             List<Phase> phases, List<StoryStep> steps, DeploymentSnapshot now) {
         Phase last = phases.getLast();
-        if (last.kind != Kind.SUSPECTED || !isWell(now)) {
+        if (last.kind != Kind.SUSPECTED && last.kind != Kind.FAILED && last.kind != Kind.ELECTION || !isWell(now)) {
             return phases;
         }
         List<Phase> all = new ArrayList<>(phases);
-        PhaseSteps.lastSuspectForgotten(steps, now).ifPresent(reset -> {
-            long micros = Math.clamp(reset.timeMicros(), last.fromMicros, last.toMicros);
-            all.set(all.size() - 1, new Phase(last.kind, last.fromMicros, micros));
-            all.add(new Phase(Kind.FORGOTTEN, micros, last.toMicros));
+        PhaseSteps.afterReset(steps, now, last).ifPresent(after -> {
+            all.set(all.size() - 1, new Phase(last.kind, last.fromMicros, after.fromMicros));
+            all.add(after);
         });
         return all;
     }

@@ -136,16 +136,20 @@ final class PhaseSteps {
                                 step.fault().orElseThrow().isFor(host.host().name(), node)));
     }
 
-    /** The first SENTINEL RESET after the latest SDOWN, if the node of that SDOWN is no longer listed. */
-    static Optional<StoryStep> lastSuspectForgotten(List<StoryStep> steps, DeploymentSnapshot now) {
+    /** The part of the last phase after the first SENTINEL RESET that follows the latest SDOWN. */
+    static Optional<Phase> afterReset(List<StoryStep> steps, DeploymentSnapshot now, Phase last) {
         Optional<StoryStep> reset = Optional.empty();
         for (StoryStep step : steps.reversed()) {
             String event = step.news().map(ParsedSentinelEvent::event).orElse("");
             if (event.equals("+reset-master")) {
                 reset = Optional.of(step);
             } else if (event.equals("+sdown")) {
-                return reset.filter(any ->
-                        Phase.lostNode(step).flatMap(now.topology()::node).isEmpty());
+                boolean isListed =
+                        Phase.lostNode(step).flatMap(now.topology()::node).isPresent();
+                return reset.map(first -> new Phase(
+                        isListed ? Phase.Kind.ANSWERS : Phase.Kind.FORGOTTEN,
+                        Math.clamp(first.timeMicros(), last.fromMicros(), last.toMicros()),
+                        last.toMicros()));
             }
         }
         return Optional.empty();
