@@ -30,6 +30,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 
 /**
@@ -47,8 +48,9 @@ public final class HealthJudge {
     private record Surveyed(DeploymentSnapshot then, SurveyResult found, Optional<ClusterObservation> earlier) {}
 
     private final RecentFindings recent = new RecentFindings();
-    private final PastFindings remembered = new PastFindings();
+    private final PastFindings remembered;
     private Optional<Surveyed> lastSurvey = Optional.empty();
+    private boolean hasSurveyed;
 
     /** For each server, the latest survey that has read its settings. */
     private final Map<NodeId, SurveyResult> lastRead = new HashMap<>();
@@ -60,10 +62,11 @@ public final class HealthJudge {
 
     /** Creates a judge for which no {@link Monitor} surveys the servers. */
     public HealthJudge() {
-        this(new BrokenMoves());
+        this(new BrokenMoves(), new PastFindings());
     }
 
-    HealthJudge(BrokenMoves brokenMoves) {
+    HealthJudge(BrokenMoves brokenMoves, PastFindings remembered) {
+        this.remembered = remembered;
         this.brokenMoves = brokenMoves;
     }
 
@@ -73,6 +76,7 @@ public final class HealthJudge {
                 .filter(before -> found.survey().timeMicros() - before.timeMicros() <= MAX_SURVEY_GAP_MICROS)
                 .map(ClusterSurvey::observation);
         lastSurvey = Optional.of(new Surveyed(then, found, earlier));
+        hasSurveyed = true;
         strayKeys = found.strayKeys();
         ClusterObservation seen = found.survey().observation();
         lastRead.keySet()
@@ -184,7 +188,7 @@ public final class HealthJudge {
             if (isPresent) {
                 remember(findings, now.timeMicros());
             } else {
-                recall(findings, now.timeMicros(), deployment);
+                recall(findings, now, deployment);
             }
             Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
             slow.forEach((node, slowness) -> past.put(HealthRules.slowNode(node, slowness), slowness.lastMicros()));
@@ -206,18 +210,22 @@ public final class HealthJudge {
             strayKeys.stream().filter(known -> !findings.contains(known)).forEach(findings::add);
         }
         brokenMoves.addTo(findings);
-        remembered.note(micros, findings);
+        // polls alone do not show that a risk has ended
+        if (hasSurveyed) {
+            remembered.note(micros, findings);
+        }
     }
 
-    private void recall(List<Finding> findings, long micros, Deployment deployment) {
-        findings.addAll(remembered.at(micros));
-        if (findings.stream().allMatch(finding -> finding.state() == HealthState.HEALTHY)) {
-            findings.addAll(remembered.unpolledRisks(
-                    micros,
-                    then -> new HealthJudge()
-                            .diagnose(deployment.timeline().snapshotAt(then), deployment, false, Map.of())
-                            .findings()));
-        }
+    private void recall(List<Finding> findings, DeploymentSnapshot shown, Deployment deployment) {
+        Timeline past = deployment.timeline();
+        findings.addAll(remembered.at(shown.timeMicros()));
+        List<Finding> surveyed = remembered.unpolledRisks(
+                shown.timeMicros(),
+                then -> new HealthJudge()
+                        .diagnose(past.snapshotAt(then), deployment, false, Map.of())
+                        .findings(),
+                then -> SurveyResult.isAlike(past.snapshotAt(then), shown));
+        findings.addAll(PastFindings.otherKinds(surveyed, findings));
     }
 
     /** Adds the survey's trials to the snapshot. Only a survey tests how servers would reply to commands from Sentinels. */

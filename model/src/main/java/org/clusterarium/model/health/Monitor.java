@@ -42,7 +42,7 @@ public final class Monitor {
     private final SharedSurveys shared;
     private final Consumer<Runnable> analysis;
     private final BrokenMoves brokenMoves = new BrokenMoves();
-    private final HealthJudge judge = new HealthJudge(brokenMoves);
+    private final HealthJudge judge;
 
     /** The last shared survey that this monitor has awaited or skipped. */
     private Optional<SharedSurveys.Run> followedRun;
@@ -56,6 +56,12 @@ public final class Monitor {
 
     /** @param analysis runs the task that plans the repairs of a survey, which takes a while for hundreds of nodes */
     public Monitor(Deployment deployment, Consumer<Runnable> analysis) {
+        this(deployment, analysis, new PastFindings());
+    }
+
+    /** Creates a monitor that continues the record of an earlier one, on the same thread. */
+    public Monitor(Deployment deployment, Consumer<Runnable> analysis, PastFindings past) {
+        judge = new HealthJudge(brokenMoves, past);
         this.deployment = deployment;
         this.analysis = analysis;
         shared = deployment.surveys().orElseGet(SharedSurveys::new);

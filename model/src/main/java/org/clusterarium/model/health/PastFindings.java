@@ -4,10 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
+import java.util.function.LongPredicate;
 import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
@@ -24,7 +23,20 @@ public final class PastFindings {
     private final NavigableMap<Long, List<Finding>> changes = new TreeMap<>();
 
     /** All risks that the present had, from each moment at which their kinds changed. */
-    private final NavigableMap<Long, List<Finding>> risks = new TreeMap<>();
+    private final NavigableMap<Long, Period> risks = new TreeMap<>();
+
+    /** A time in which the present had the same kinds of risks. */
+    private static final class Period {
+        final List<Finding> risks;
+        long lastSeenMicros;
+        /** Computed at the first look back, because it takes a check of the polls. */
+        Optional<List<Finding>> unpolled = Optional.empty();
+
+        Period(List<Finding> risks, long micros) {
+            this.risks = risks;
+            lastSeenMicros = micros;
+        }
+    }
 
     /** Whether a finding is an outage that snapshots and events may not show. */
     public static boolean needsSurvey(Finding finding) {
@@ -46,48 +58,66 @@ public final class PastFindings {
         List<Finding> outages = findings.stream()
                 .filter(finding -> needsSurvey(finding) || isRiskOfSettings(finding))
                 .toList();
-        if (!outages.equals(at(micros))) {
+        if (changes.isEmpty() || !outages.equals(at(micros))) {
             put(changes, micros, outages);
         }
         List<Finding> now = findings.stream()
                 .filter(finding -> finding.state() == HealthState.AT_RISK)
                 .toList();
-        Map.Entry<Long, List<Finding>> before = risks.floorEntry(micros);
-        if (before == null || !kinds(before.getValue()).equals(kinds(now))) {
-            put(risks, micros, now);
+        Map.Entry<Long, Period> before = risks.floorEntry(micros);
+        if (before != null && kinds(before.getValue().risks).equals(kinds(now))) {
+            before.getValue().lastSeenMicros = micros;
+        } else {
+            put(risks, micros, new Period(now, micros));
         }
     }
 
-    private static void put(NavigableMap<Long, List<Finding>> log, long micros, List<Finding> findings) {
-        log.put(micros, findings);
+    private static <T> void put(NavigableMap<Long, T> log, long micros, T entry) {
+        log.put(micros, entry);
         if (log.size() > MAX_CHANGES) {
             log.pollFirstEntry();
         }
     }
 
-    private static Set<Class<?>> kinds(List<Finding> findings) {
-        return findings.stream().map(Finding::getClass).collect(Collectors.toSet());
+    private static List<Class<?>> kinds(List<Finding> findings) {
+        return findings.stream().<Class<?>>map(Finding::getClass).toList();
     }
 
-    /**
-     * The last risks up to a moment that the polls did not show. Polls that show no risk do not prove that these had ended.
-     *
-     * @param polled gives the findings of the polls alone at a moment
-     */
-    List<Finding> unpolledRisks(long micros, LongFunction<List<Finding>> polled) {
-        Map.Entry<Long, List<Finding>> last = risks.floorEntry(micros);
-        if (last == null || last.getValue().isEmpty()) {
-            return List.of();
-        }
-        Set<Class<?>> shown = kinds(polled.apply(last.getKey()));
-        return last.getValue().stream()
-                .filter(risk -> !shown.contains(risk.getClass()))
+    /** Returns the findings whose kinds the others lack. */
+    static List<Finding> otherKinds(List<Finding> findings, List<Finding> others) {
+        List<Class<?>> known = kinds(others);
+        return findings.stream()
+                .filter(finding -> !known.contains(finding.getClass()))
                 .toList();
     }
 
+    /**
+     * The risks of a moment that the polls did not show. No survey runs while the view is paused, so the last risks count until the servers change.
+     *
+     * @param polled gives the findings of the polls alone at a moment
+     * @param isUnchangedSince whether the servers are as they were at an earlier moment
+     */
+    List<Finding> unpolledRisks(long micros, LongFunction<List<Finding>> polled, LongPredicate isUnchangedSince) {
+        Map.Entry<Long, Period> last = risks.floorEntry(micros);
+        if (last == null || last.getValue().risks.isEmpty()) {
+            return List.of();
+        }
+        Period period = last.getValue();
+        if (micros > period.lastSeenMicros && !isUnchangedSince.test(period.lastSeenMicros)) {
+            return List.of();
+        }
+        period.unpolled = period.unpolled.or(() -> Optional.of(otherKinds(period.risks, polled.apply(last.getKey()))));
+        return period.unpolled.orElseThrow();
+    }
+
+    /** The outages and risks of settings at a moment. The first survey stands for the settings before it. */
     List<Finding> at(long micros) {
         return Optional.ofNullable(changes.floorEntry(micros))
                 .map(Map.Entry::getValue)
-                .orElse(List.of());
+                .orElseGet(() -> changes.values().stream()
+                        .limit(1)
+                        .flatMap(List::stream)
+                        .filter(PastFindings::isRiskOfSettings)
+                        .toList());
     }
 }

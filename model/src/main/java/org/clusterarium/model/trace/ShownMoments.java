@@ -54,7 +54,7 @@ public final class ShownMoments {
                 : micros;
     }
 
-    /** Returns the moment itself, unless a node returns or changes its role at it and is still drawn as before. Then it returns the time of the poll that shows it. */
+    /** Returns the moment itself, unless a return, a new role or a change of the served slots at it is not drawn yet. Then it returns the time of the poll that shows it. */
     public static long afterChanges(Timeline timeline, long micros) {
         List<TraceEvent> events = eventsAt(timeline, micros);
         return missesChange(timeline.snapshotAt(micros), events)
@@ -63,27 +63,27 @@ public final class ShownMoments {
                 : micros;
     }
 
-    /** Returns a poll without the answers of the nodes that were killed or paused between it and a moment; the same object if there are none. */
+    /** Returns a poll without the answers of the nodes that were killed or paused between it and a moment, dated at the last stop. It is the same object if there are none. */
     public static DeploymentSnapshot withStops(DeploymentSnapshot poll, Timeline timeline, long micros) {
         DeploymentSnapshot now = poll;
         for (TraceEvent event : timeline.events(Math.min(poll.timeMicros(), micros) + 1, micros + 1)) {
             if (event instanceof TraceEvent.FaultInjected injected
                     && injected.fault() instanceof Fault.OfProcesses fault) {
                 now = switch (fault.change()) {
-                    case KILL -> halted(now, fault::isFor, ProcessState.KILLED);
-                    case PAUSE -> halted(now, fault::isFor, ProcessState.PAUSED);
+                    case KILL -> halted(now, fault::isFor, ProcessState.KILLED, event.timeMicros());
+                    case PAUSE -> halted(now, fault::isFor, ProcessState.PAUSED, event.timeMicros());
                     default -> now;
                 };
             } else if (event instanceof TraceEvent.ProcessChanged change
                     && change.state().isHalted()) {
-                now = halted(now, (host, node) -> node.equals(change.node()), change.state());
+                now = halted(now, (host, node) -> node.equals(change.node()), change.state(), event.timeMicros());
             }
         }
         return now;
     }
 
     private static DeploymentSnapshot halted(
-            DeploymentSnapshot poll, BiPredicate<String, NodeId> isHit, ProcessState state) {
+            DeploymentSnapshot poll, BiPredicate<String, NodeId> isHit, ProcessState state, long micros) {
         Map<NodeId, String> hosts = poll.hostNames();
         Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(poll.nodes());
         nodes.replaceAll((id, status) -> !status.process().isHalted() && isHit.test(hosts.getOrDefault(id, ""), id)
@@ -92,17 +92,28 @@ public final class ShownMoments {
         if (nodes.equals(poll.nodes())) {
             return poll;
         }
-        DeploymentSnapshot after = poll.withNodes(nodes);
-        SlotSet lost = SlotSet.union(
-                nodes.keySet().stream().filter(id -> !after.answers(id)).map(poll.topology()::slotsOf));
-        ClusterHealth health = poll.health();
-        return after.with(new ClusterHealth(health.ok(), health.coveredSlots().minus(lost), health.currentEpoch()));
+        SlotSet lost = SlotSet.union(nodes.values().stream()
+                .filter(status -> !status.reachable())
+                .map(status -> poll.topology().slotsOf(status.id())));
+        ClusterHealth was = poll.health();
+        ClusterHealth health = new ClusterHealth(was.ok(), was.coveredSlots().minus(lost), was.currentEpoch());
+        return new DeploymentSnapshot(
+                micros,
+                poll.topology(),
+                poll.hosts(),
+                nodes,
+                health,
+                poll.probe(),
+                poll.views(),
+                poll.links(),
+                poll.sentinels());
     }
 
     private static boolean missesChange(DeploymentSnapshot poll, List<TraceEvent> events) {
         return events.stream().anyMatch(event -> switch (event) {
             case TraceEvent.ProcessChanged it ->
                 it.state() == ProcessState.RUNNING && poll.process(it.node()).isHalted();
+            case TraceEvent.CoverageChanged it -> poll.health().coveredSlots().size() != it.coveredSlots();
             case TraceEvent.Promoted it ->
                 poll.topology().node(it.node()).filter(ClusterNode::isReplica).isPresent();
             case TraceEvent.BecameReplica it ->

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -26,11 +27,13 @@ import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.Latencies.Slowness;
 import org.clusterarium.model.health.Monitor;
+import org.clusterarium.model.health.PastFindings;
 import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.ShownMoments;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -68,6 +71,9 @@ public final class HealthViewModel {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<State> diagnosisState = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private final Map<String, AlarmSuppression> suppressions = new HashMap<>();
+    /** Kept while another deployment is shown, and as long as the timeline exists. */
+    private final Map<Timeline, PastFindings> pasts = new WeakHashMap<>();
+
     private Optional<Monitor> monitor = Optional.empty();
     /** The snapshot of the latest verdict; empty if a new verdict is due at once. */
     private Optional<DeploymentSnapshot> judgedSnapshot = Optional.empty();
@@ -337,7 +343,10 @@ public final class HealthViewModel {
         backgroundCheck.cancel();
         isChecking = false;
         judgedSnapshot = Optional.empty();
-        monitor = shown.map(one -> new Monitor(one, task -> background.execute(task)));
+        monitor = shown.map(one -> new Monitor(
+                one,
+                task -> background.execute(task),
+                pasts.computeIfAbsent(one.timeline(), first -> new PastFindings())));
         awaitsSurvey = false;
         diagnosisState.set(State.NOTHING);
         verdict.set(Optional.empty());

@@ -308,6 +308,12 @@ class HealthViewModelTest {
         health.pulse(MINUTE);
 
         assertThat(state()).isEqualTo(HealthState.AT_RISK);
+
+        moment.deployment().set(Optional.empty());
+        moment.deployment().set(Optional.of(sample));
+        moment.seek(SampleDeployment.START);
+        health.pulse(FRAME);
+        assertThat(state()).as("after another deployment was shown").isEqualTo(HealthState.AT_RISK);
     }
 
     @Test
@@ -323,5 +329,9 @@ class HealthViewModelTest {
 
         assertThat(state()).isEqualTo(HealthState.OUTAGE);
         assertThat(reason()).contains("02:6381", "down");
+
+        moment.seek(SampleDeployment.KILL - 1);
+        health.pulse(FRAME);
+        assertThat(state()).as("the past before the kill").isEqualTo(HealthState.HEALTHY);
     }
 }
