@@ -213,7 +213,7 @@ public final class ChangeDetector {
                     continue;
                 }
                 events.add(new TraceEvent.Promoted(
-                        now.timeMicros(), node.id(), earlier.masterId().get(), node.configEpoch()));
+                        now.timeMicros(), node.id(), formerMaster(earlier), node.configEpoch()));
             } else if (answers(now, node.id()) && !isOnlyNamed(node)) {
                 masterOf(now, node)
                         .filter(master -> !answers(before, node.id())
@@ -223,6 +223,17 @@ public final class ChangeDetector {
             }
         }
         events.addAll(followers);
+    }
+
+    /** The master whose place a replica takes. In a chain outside a cluster, that is the one at the top. */
+    private NodeId formerMaster(ClusterNode replica) {
+        ClusterTopology then = before.topology();
+        return then.mastersAbove(replica.id())
+                .filter(above -> !then.has(Capability.BUS)
+                        && then.node(above).filter(ClusterNode::isMaster).isPresent())
+                .findFirst()
+                .or(replica::masterId)
+                .orElseThrow();
     }
 
     /** Whether a server outside a cluster has never answered. Its role is then only what the Sentinels plan for it. */

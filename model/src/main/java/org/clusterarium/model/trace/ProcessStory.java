@@ -59,12 +59,14 @@ final class ProcessStory {
                 .noneMatch(status -> status.reachable() && !status.hasFigures() && Double.isNaN(status.opsPerSecond()));
     }
 
-    /** Whether the first poll from a moment on finds replicas only, or fewer slots that answer than wanted. The event of that loss can come after this moment's. */
-    static boolean lacksService(long timeMicros, Timeline timeline, int wantedSlots) {
-        return timeline.snapshots(timeMicros, timeMicros + NEAR_MICROS).stream()
+    /** Whether the first poll from an event on finds replicas only, or fewer slots that answer than wanted. The event of that loss can come after this one. */
+    static boolean lacksService(TraceEvent event, Timeline timeline, int wantedSlots) {
+        // a change of the coverage can be dated before a poll that is older than its own
+        boolean isCounted = event instanceof TraceEvent.CoverageChanged;
+        return timeline.snapshots(event.timeMicros(), event.timeMicros() + NEAR_MICROS).stream()
                 .limit(1)
-                .anyMatch(then ->
-                        lacksMaster(then) || then.health().coveredSlots().size() < wantedSlots);
+                .anyMatch(then -> lacksMaster(then)
+                        || !isCounted && then.health().coveredSlots().size() < wantedSlots);
     }
 
     private static boolean lacksMaster(DeploymentSnapshot then) {

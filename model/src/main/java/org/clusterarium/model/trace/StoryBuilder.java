@@ -120,7 +120,7 @@ final class StoryBuilder {
         if (ProcessStory.takesNodesAway(event)) {
             addFailoverBlockers(event);
         }
-        addAllReturned(event.timeMicros());
+        addAllReturned(event);
     }
 
     List<StoryStep> steps() {
@@ -465,7 +465,8 @@ final class StoryBuilder {
                 .duration(event.durationMicros()));
     }
 
-    private void addAllReturned(long now) {
+    private void addAllReturned(TraceEvent event) {
+        long now = event.timeMicros();
         boolean isServed = covered >= coveredBefore
                 && !refusals.isAnyRefusing()
                 && splitBrainMasters.isEmpty()
@@ -474,7 +475,7 @@ final class StoryBuilder {
         boolean isNews = absent.allReturned()
                 && isServed
                 && !hasReportedAllReturned
-                && !ProcessStory.lacksService(now, timeline, coveredBefore)
+                && !ProcessStory.lacksService(event, timeline, coveredBefore)
                 && !ProcessStory.hasStoppedHost(now, timeline)
                 && ProcessStory.wasPolled(now, timeline);
         if (isNews) {

@@ -12,6 +12,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -56,6 +57,38 @@ class ChangeDetectorTest {
                 .map(ClusterNode::slots)
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
         return new ClusterHealth(true, served, 1);
+    }
+
+    @Test
+    void aLatePollOfALabIsDatedByTheEventsOfItsMaster() {
+        RecordedTimeline timeline = new RecordedTimeline();
+        timeline.append(new TraceEvent.ClusterStateChanged(20, MASTER, false));
+        timeline.append(new TraceEvent.ClusterStateChanged(30, MASTER, true));
+        timeline.append(new TraceEvent.ClusterStateChanged(35, REPLICA, true));
+        DeploymentSnapshot late = at(40, true, WELL)
+                .with(new ClusterHealth(false, SlotSet.EMPTY, 1))
+                .withObstacle(WriteObstacle.CLUSTER_DOWN, node -> node.id().equals(MASTER));
+
+        assertThat(CoverageTime.between(at(10, true, WELL), late, timeline)).hasValue(20);
+        assertThat(CoverageTime.between(late, at(50, true, WELL), timeline)).hasValue(30);
+        assertThat(CoverageTime.between(at(50, true, WELL), at(60, false, WELL), timeline))
+                .as("a silent master has another cause")
+                .isEmpty();
+        assertThat(CoverageTime.between(at(60, false, WELL), at(70, true, WELL), timeline))
+                .isEmpty();
+    }
+
+    @Test
+    void theEndOfAChainTakesThePlaceOfTheMasterAtItsTop() {
+        String middle = "c".repeat(40);
+        String above = MASTER.value() + " 10.0.0.1:6379@0 master - 0 0 0 connected\n" + middle
+                + " 10.0.0.3:6379@0 slave " + MASTER.value() + " 0 0 0 connected\n";
+        String last = REPLICA.value() + " 10.0.0.2:6379@0 ";
+
+        assertThat(ChangeDetector.inLab(
+                        servers(1, above + last + "slave " + middle + " 0 0 0 connected"),
+                        servers(2, above + last + "master - 0 0 0 connected")))
+                .containsExactly(new TraceEvent.Promoted(2, REPLICA, MASTER, 0));
     }
 
     private static NodeStatus status(NodeId id, boolean answers) {

@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.monitor.poll;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.observe.ChangeDetector;
+import org.clusterarium.model.observe.CoverageTime;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.operation.Operations;
@@ -330,20 +332,28 @@ public final class ClusterSession implements Deployment, AutoCloseable {
                 .forEach(timeline::append);
         int covered = snapshot.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {
-            // date the change back to its earliest cause: a master may have stopped before this poll
-            Stream<TraceEvent> stops = timeline.events(latest.timeMicros(), snapshot.timeMicros()).stream()
-                    .filter(event ->
-                            event instanceof TraceEvent.ProcessChanged change && change.state() != ProcessState.RUNNING)
-                    .filter(any -> covered < latest.health().coveredSlots().size());
-            long since = Stream.concat(changes.stream(), stops)
-                    .mapToLong(TraceEvent::timeMicros)
-                    .reduce(snapshot.timeMicros(), Math::min);
-            coverageMicros = Math.max(coverageMicros, since);
+            coverageMicros = Math.max(coverageMicros, coverageChangeMicros(snapshot, changes));
             timeline.append(new TraceEvent.CoverageChanged(coverageMicros, covered));
         }
         timeline.append(snapshot);
         latest = snapshot;
         listener.accept(snapshot);
         first.complete(snapshot);
+    }
+
+    /** Dates a change of the served slots back to its earliest cause: a master may have stopped before this poll. */
+    private long coverageChangeMicros(DeploymentSnapshot snapshot, List<TraceEvent> changes) {
+        boolean isLoss = snapshot.health().coveredSlots().size()
+                < latest.health().coveredSlots().size();
+        Stream<TraceEvent> stops = timeline.events(latest.timeMicros(), snapshot.timeMicros()).stream()
+                .filter(event -> isLoss
+                        && event instanceof TraceEvent.ProcessChanged change
+                        && change.state() != ProcessState.RUNNING);
+        OptionalLong byNodes = identity.kind() == DeploymentKind.REMOTE
+                ? OptionalLong.empty()
+                : CoverageTime.between(latest, snapshot, timeline);
+        return Stream.concat(changes.stream(), stops)
+                .mapToLong(TraceEvent::timeMicros)
+                .reduce(byNodes.orElse(snapshot.timeMicros()), Math::min);
     }
 }
