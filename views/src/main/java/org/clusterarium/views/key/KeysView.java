@@ -137,6 +137,7 @@ public final class KeysView extends StackPane {
         start.setText(texts.get(isRunning() ? "stop" : "search"));
         if (state.isEmpty()) {
             page.setHeadline(texts.get("answer"), texts.get("detail", KeySearchViewModel.MAX));
+            pattern.clear();
             listed = List.of();
             tree.show(listed);
             page.note(List.of());

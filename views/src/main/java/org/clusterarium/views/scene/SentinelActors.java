@@ -203,7 +203,10 @@ final class SentinelActors {
         return sentinel.masters().size() == 1
                 ? words.phrase(
                         Token.MUTED, "note.names", nameOf(sentinel.masters().getFirst()))
-                : words.phrase(Token.MUTED, "note.watches", sentinel.masters().size());
+                : words.phrase(
+                        sentinel.masters().isEmpty() ? Token.WARN : Token.MUTED,
+                        "note.watches",
+                        sentinel.masters().size());
     }
 
     private String nameOf(MasterReport master) {

@@ -64,7 +64,11 @@ final class ServerActors {
             case ReplicationFinding.MasterLostKeys it ->
                 findingNotes.put(it.master(), words.phrase(Token.WARN, "note.lostKeys"));
             case ReplicationFinding.ReplicaLacksKeys it ->
-                findingNotes.put(it.replica(), words.phrase(Token.WARN, "note.lacksKeys"));
+                snapshot.topology().nodes().stream()
+                        .map(ClusterNode::id)
+                        .filter(node -> node.equals(it.replica())
+                                || snapshot.topology().mastersAbove(node).anyMatch(it.replica()::equals))
+                        .forEach(node -> findingNotes.put(node, words.phrase(Token.WARN, "note.lacksKeys")));
             case MembershipFinding.SlowNode it ->
                 findingNotes.putIfAbsent(it.node(), words.phrase(Token.WARN, "note.slow"));
             default -> {}
