@@ -235,7 +235,7 @@ public final class LessonViewModel {
     }
 
     private void updateBeside() {
-        boolean isAway = lab.filter(this::isOpen).isPresent()
+        boolean isAway = lab.isPresent()
                 && moment.deployment()
                         .get()
                         .filter(other -> !lab.get().equals(other))
@@ -457,8 +457,8 @@ public final class LessonViewModel {
             return;
         }
         untilRefreshMicros = REFRESH_MICROS;
-        if (isRunning() && !isOpen(lab.get())) {
-            // the user has ended the lab, so the experiment would wait for ever
+        if (!isOpen(lab.get())) {
+            // the user has ended the lab, without which no experiment can run
             close();
             return;
         }

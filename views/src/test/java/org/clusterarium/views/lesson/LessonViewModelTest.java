@@ -277,4 +277,17 @@ class LessonViewModelTest {
 
         assertThat(lesson.lesson().get()).isEmpty();
     }
+
+    @Test
+    void aLessonEndsWithItsLabAndSaysNothingAboutTheNextDeployment() {
+        lesson.open(given());
+        moment.deployment().set(Optional.of(sample));
+
+        isLabOpen = false;
+        moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.KILL)));
+        assertThat(lesson.isBeside().get()).isFalse();
+
+        lesson.pulse(1_000_000);
+        assertThat(lesson.lesson().get()).isEmpty();
+    }
 }
