@@ -218,7 +218,8 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                 && timeline.snapshotAt(change.timeMicros() - 1)
                         .topology()
                         .node(change.node())
-                        .isPresent();
+                        .isPresent()
+                && !ProcessStory.isRemoved(change.node(), change.timeMicros(), ShownMoments.NEXT_POLL_MICROS, timeline);
     }
 
     private static boolean losesSlots(Timeline timeline, TraceEvent.CoverageChanged change) {

@@ -429,4 +429,19 @@ class FailoverStoryTest {
         timeline.append(new TraceEvent.ProcessChanged(KILL + 102_000_000, M1, ProcessState.KILLED));
         assertThat(story(KILL + 103_000_000).startMicros()).isEqualTo(KILL + 102_000_000);
     }
+
+    @Test
+    void aNodeThatStopsBeforeAPollHasSeenItsRemovalBeginsNoStory() {
+        RecordedTimeline told = new RecordedTimeline();
+        told.append(serving(1, SlotSet.ALL));
+        told.append(new TraceEvent.ProcessChanged(5_000_000, R1, ProcessState.KILLED));
+        assertThat(FailoverStory.latestStartMicros(told, 9_000_000)).isPresent();
+
+        List<ClusterNode> others = Sample.healthy().nodes().stream()
+                .filter(node -> !node.id().equals(R1))
+                .toList();
+        told.append(Sample.snapshot(5_500_000, Sample.healthy().with(others)));
+
+        assertThat(FailoverStory.latestStartMicros(told, 9_000_000)).isEmpty();
+    }
 }
