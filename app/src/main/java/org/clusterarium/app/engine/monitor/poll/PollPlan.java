@@ -57,7 +57,7 @@ public record PollPlan(
         static Duration minPause(long labNodes) {
             return labNodes <= SMALL_LAB_NODES
                     ? Duration.ZERO
-                    : Duration.ofMillis(Math.min(labNodes * labNodes / 2, LARGE_CLUSTER_INTERVAL.toMillis()));
+                    : Duration.ofMillis(Math.min(labNodes * labNodes / 4, LARGE_CLUSTER_INTERVAL.toMillis()));
         }
 
         /** The pause after a round. {@link PollTurns} chooses the nodes of a round. */

@@ -170,15 +170,18 @@ public final class TopologyPoller implements AutoCloseable {
 
     /** Returns whether a refresh was requested. A request ends the pause, but not before the nodes of a lab have had their rest. */
     private boolean awaitNextRound() throws InterruptedException {
-        long labNodes = snapshot.nodes().values().stream()
-                .filter(node -> node.process() != ProcessState.UNKNOWN)
-                .count();
-        long restEndNanos = System.nanoTime() + PollRhythm.minPause(labNodes).toNanos();
+        long restEndNanos = System.nanoTime() + labPause().toNanos();
         boolean isRequested = wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS) != null;
         while (!closed && restEndNanos - System.nanoTime() > 0 && !hasNewHalt()) {
             isRequested |= wakeUps.poll(restEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS) != null;
         }
         return isRequested;
+    }
+
+    private Duration labPause() {
+        return PollRhythm.minPause(snapshot.nodes().values().stream()
+                .filter(node -> node.process() != ProcessState.UNKNOWN)
+                .count());
     }
 
     /** Runs a round and logs any failure. The usual pause then follows, so that a recurring failure does not flood the servers. */
@@ -220,7 +223,8 @@ public final class TopologyPoller implements AutoCloseable {
         DeploymentSnapshot before = snapshot;
         publishHalts();
         Set<NodeAddress> asked = targets();
-        pollNodes(plan.rhythm().timeout());
+        // an answer that misses this round would be shown only after the pause
+        pollNodes(plan.rhythm().timeout().plus(labPause()));
         // a node that was only just found is asked before it counts as silent. In a chain, it names the next one
         for (int depth = 0; depth < LONGEST_CHAIN && asked.addAll(targets()); depth++) {
             pollNodes(FIRST_ANSWER);
