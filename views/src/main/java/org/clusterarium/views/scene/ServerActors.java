@@ -384,8 +384,7 @@ final class ServerActors {
 
         boolean isNoticed = snapshot.refusesLogin(node.id())
                 || node.has(NodeFlag.FAIL)
-                || node.has(NodeFlag.PFAIL)
-                || !events.suspecters(node.id()).isEmpty() && isDown(node)
+                || clusterFailureNote(node).isPresent()
                 || !downStates(node).isEmpty();
         // the other nodes count the node timeout
         boolean isUncounted =
