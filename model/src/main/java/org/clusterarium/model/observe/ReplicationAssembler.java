@@ -11,9 +11,11 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -76,6 +78,21 @@ public final class ReplicationAssembler {
     public void confirm(List<NodeAddress> servers) {
         watched = servers.stream().collect(Collectors.toMap(AddressId::of, address -> address, (first, same) -> first));
         hearsay.removeAll(watched.keySet());
+    }
+
+    /** Takes from earlier polls the chains that lead through a silent replica. The answers alone would make that replica a master. */
+    public void recallChains(ClusterTopology polled, List<NodeObservation> answers) {
+        Set<NodeId> answering = ids(answers);
+        answers.stream()
+                .flatMap(answer -> answer.self().stream())
+                .filter(self -> self.masterId()
+                        .filter(middle -> !answering.contains(middle) && polled.follows(self.id(), middle))
+                        .flatMap(polled::node)
+                        .filter(ClusterNode::isReplica)
+                        .isPresent())
+                .flatMap(self -> Stream.concat(Stream.of(self.id()), polled.mastersAbove(self.id())))
+                .flatMap(id -> polled.node(id).stream())
+                .forEach(node -> remember(node.with(NodeFlag.FAIL, false).with(NodeFlag.PFAIL, false)));
     }
 
     /** Leaves these servers out of the views until the next call. They are remembered, because their removal may fail. */

@@ -163,7 +163,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             }
             NodeId master = followed.get();
             if (!then.has(Capability.BUS)) {
-                return master.equals(failover.master())
+                return then.isHeir(successor, failover.master())
                         ? runAs(failover)
                         : blocked(PlanObstacle.REPLICA_GONE, successor, master);
             }

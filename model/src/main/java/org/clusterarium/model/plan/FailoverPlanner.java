@@ -61,7 +61,7 @@ public final class FailoverPlanner {
         if (watched.isPresent()) {
             return watched.get().successor(picture, filter);
         }
-        return picture.topology().replicasOf(master.id()).stream()
+        return picture.topology().heirsOf(master.id()).stream()
                 .filter(replica -> isReachable(picture, replica))
                 .filter(replica ->
                         !master.isUsable() || picture.factsOf(replica.id()).masterLinkUp())
@@ -73,7 +73,11 @@ public final class FailoverPlanner {
 
     private static ClusterNode chosen(ClusterPicture picture, ClusterNode master, NodeId id) {
         ClusterNode replica = picture.member(id);
-        if (!replica.masterId().equals(Optional.of(master.id()))) {
+        // Sentinels know only the direct replicas
+        boolean isCandidate = picture.topology().follows(id, master.id())
+                || picture.topology().isHeir(id, master.id())
+                        && SentinelFailover.of(picture, master).isEmpty();
+        if (!isCandidate) {
             throw new RefusedException(PlanObstacle.NOT_ITS_REPLICA, master.id(), id);
         }
         if (!isReachable(picture, replica)) {

@@ -208,7 +208,10 @@ public sealed interface PlanStep {
         @Override
         public StepRule rule() {
             return StepRule.reversible(now -> now.failOver(replica, master, mode), undo -> undo.failBack(this))
-                    .needs(StepRule.replicaOf(replica, master));
+                    .needs(
+                            mode == FailoverMode.TAKEOVER
+                                    ? StepRule.below(replica, master)
+                                    : StepRule.replicaOf(replica, master));
         }
     }
 

@@ -15,6 +15,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 
 /** The topology as it will be after a plan, or after some of its steps, if all goes well. */
@@ -122,6 +123,9 @@ public final class Projection {
     void failOver(NodeId replica, NodeId master, FailoverMode mode) {
         if (mode == FailoverMode.TAKEOVER && !hasBus) {
             change(master, node -> node.withFlags(EnumSet.of(NodeFlag.MASTER, NodeFlag.FAIL)));
+            new ClusterTopology(Shape.REPLICATION, List.copyOf(nodes.values()))
+                    .heirsOf(master)
+                    .forEach(heir -> change(heir.id(), node -> node.asReplicaOf(master)));
         }
         failOver(replica, master);
     }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -87,5 +88,12 @@ public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanne
         return now -> now.follows(replica, master)
                 ? Optional.empty()
                 : Optional.of(Reason.of(PlanObstacle.REPLICA_GONE, replica, master));
+    }
+
+    /** Outside a cluster, also accepts a chain. It does not ask that the replicas between have failed, because polls do not flag them. */
+    static Precondition below(NodeId replica, NodeId master) {
+        return now -> !now.has(Capability.BUS) && now.mastersAbove(replica).anyMatch(master::equals)
+                ? Optional.empty()
+                : replicaOf(replica, master).violation(now);
     }
 }

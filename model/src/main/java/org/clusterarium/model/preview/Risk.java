@@ -289,6 +289,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record EmptySuccessor(NodeId replica, NodeId master) implements Risk {}
 
+    /** The replica follows its master through a failed replica, so it has got no writes for this long. */
+    @WireName("CutOffSuccessor")
+    @Rated(Level.HIGH)
+    record CutOffSuccessor(NodeId replica, NodeId master, long seconds) implements Risk {}
+
     /** Another replica of the lost master has received this many more bytes of its writes. It drops them when it follows the successor. */
     @WireName("StaleSuccessor")
     @Rated(Level.HIGH)

@@ -356,7 +356,7 @@ final class RiskAssessor {
     }
 
     private void assessHandover(NodeId master, NodeId replica, FailoverMode mode) {
-        boolean isSilent = picture.topology().follows(replica, master)
+        boolean isSilent = picture.topology().isHeir(replica, master)
                 && picture.facts().containsKey(replica)
                 && !picture.facts().containsKey(master);
         if (mode == FailoverMode.ORDERLY && isSilent) {
@@ -365,10 +365,14 @@ final class RiskAssessor {
         if (isSilent && picture.factsOf(replica).hasNoData()) {
             risks.add(new Risk.EmptySuccessor(replica, master));
         }
+        if (isSilent && !picture.topology().follows(replica, master)) {
+            long seconds = picture.factsOf(replica).syncStatistics().linkDownSeconds();
+            risks.add(new Risk.CutOffSuccessor(replica, master, seconds));
+        }
         if (isSilent) {
             ToLongFunction<NodeId> lead = other -> picture.factsOf(other).replicationOffset()
                     - picture.factsOf(replica).replicationOffset();
-            picture.topology().replicasOf(master).stream()
+            picture.topology().heirsOf(master).stream()
                     .map(ClusterNode::id)
                     .filter(other -> lead.applyAsLong(other) > 0)
                     .max(Comparator.comparingLong(lead))
@@ -398,9 +402,7 @@ final class RiskAssessor {
 
     /** Checks that the old master and its other replicas can replicate the new master, whose RDB format may be newer than theirs. */
     private void assessFollowers(NodeId old, NodeId successor) {
-        Stream.concat(
-                        Stream.of(old),
-                        picture.topology().replicasOf(old).stream().map(ClusterNode::id))
+        Stream.concat(Stream.of(old), picture.topology().heirsOf(old).stream().map(ClusterNode::id))
                 .filter(node -> !node.equals(successor))
                 .forEach(node -> assessVersions(node, successor));
     }

@@ -247,6 +247,23 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
                 .isPresent();
     }
 
+    /** The replicas that a failover of this master concerns. Outside a cluster, they include those further down a chain that follow a failed replica. */
+    public List<ClusterNode> heirsOf(NodeId master) {
+        return has(Capability.BUS)
+                ? replicasOf(master)
+                : nodes.stream()
+                        .filter(node -> node.masterId()
+                                .filter(own -> own.equals(master)
+                                        || !isUsable(own) && mastersAbove(own).anyMatch(master::equals))
+                                .isPresent())
+                        .toList();
+    }
+
+    /** Whether a node is among the {@linkplain #heirsOf heirs} of this master. */
+    public boolean isHeir(NodeId replica, NodeId master) {
+        return heirsOf(master).stream().anyMatch(heir -> heir.id().equals(replica));
+    }
+
     /** The replicas that follow each other in a circle, so that none of them gets any write; sorted by address. */
     public List<NodeId> replicationLoop() {
         return nodes.stream()

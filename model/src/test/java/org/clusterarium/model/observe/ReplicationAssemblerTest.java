@@ -131,4 +131,19 @@ class ReplicationAssemblerTest {
                 DeploymentSnapshot.EMPTY, assembler.assembleWithout(all, List.of()), Surroundings.REMOTE, 1);
         return Objects.requireNonNull(now.nodes().get(AddressId.of(last))).lagBytes();
     }
+
+    @Test
+    void aSurveyLearnsFromThePollsThatTheDeadMiddleOfAChainIsAReplica() {
+        List<NodeObservation> last = List.of(answer(
+                new NodeAddress("10.0.0.3", 6379, 0), "run_id:c role:slave master_host:10.0.0.2 master_port:6379"));
+        List<NodeObservation> polled = assembler.assembleWithout(
+                List.of(answer(MASTER, FOLLOWED), answer(REPLICA, FOLLOWING), last.getFirst()), List.of());
+        ReplicationAssembler survey = new ReplicationAssembler();
+
+        survey.recallChains(polled.getFirst().view(), last);
+
+        assertThat(survey.assembleWithout(last, List.of()).getFirst().view().masters())
+                .extracting(ClusterNode::address)
+                .containsExactly(MASTER);
+    }
 }

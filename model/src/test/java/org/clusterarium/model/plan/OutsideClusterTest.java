@@ -322,4 +322,25 @@ class OutsideClusterTest {
                 .as("the other master is empty now")
                 .isTrue();
     }
+
+    @Test
+    void aReplicaBehindADeadReplicaReplacesTheDeadMasterWithAWarning() {
+        ClusterTopology chain = SERVERS.with(List.of(
+                server(0, Optional.empty()).with(NodeFlag.FAIL, true),
+                server(1, Optional.of(MASTER)).with(NodeFlag.FAIL, true),
+                server(2, Optional.of(id(1))),
+                server(3, Optional.of(id(1)))));
+        ServerState cutOff =
+                ServerState.of(NodeInfo.parse("role:slave\r\nmaster_link_down_since_seconds:30\r\n"), false);
+        ClusterPicture picture =
+                new ClusterPicture(chain, Map.of(), Map.of(id(2), cutOff, id(3), cutOff), SlotFigures.UNKNOWN);
+
+        Plan plan = FailoverPlanner.plan(picture, new FailoverRequest(MASTER, Optional.of(id(2)), false));
+
+        assertThat(risks(picture, plan))
+                .contains(new Risk.TwoMasters(MASTER, id(2)), new Risk.CutOffSuccessor(id(2), MASTER, 30));
+        assertThat(PlanStaleness.of(plan, chain, picture.facts()::containsKey).isBlocking())
+                .isFalse();
+        assertThat(Projection.after(chain, plan).follows(id(3), id(2))).isTrue();
+    }
 }

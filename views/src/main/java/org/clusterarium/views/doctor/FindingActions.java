@@ -210,7 +210,7 @@ final class FindingActions {
     }
 
     private Optional<FindingAction> failOver(NodeId master) {
-        return cluster.replicasOf(master).stream().anyMatch(ClusterNode::isUsable)
+        return cluster.heirsOf(master).stream().anyMatch(ClusterNode::isUsable)
                 ? openWizard(WizardKind.FAILOVER, Optional.of(master))
                 : Optional.empty();
     }
@@ -223,7 +223,7 @@ final class FindingActions {
     private Optional<FindingAction> replaceMaster(List<NodeId> replicas) {
         return cluster.masters().stream()
                 .map(ClusterNode::id)
-                .filter(master -> replicas.stream().anyMatch(replica -> cluster.follows(replica, master)))
+                .filter(master -> replicas.stream().anyMatch(replica -> cluster.isHeir(replica, master)))
                 .findFirst()
                 .flatMap(master -> failOver(master));
     }

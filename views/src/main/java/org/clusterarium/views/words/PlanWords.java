@@ -197,6 +197,8 @@ public final class PlanWords {
             case Risk.SuccessorLacksUsers(var replica, var master, var users) -> of(replica, master, users);
             case Risk.StaleSuccessor(var replica, var newer, var bytes) -> of(replica, newer, quantities.bytes(bytes));
             case Risk.SentinelsUninformed(var old, var replica) -> of(old, replica);
+            case Risk.CutOffSuccessor(var replica, var master, var seconds) ->
+                new Object[] {names.apply(replica), names.apply(master), seconds};
             case Risk.EmptySuccessor(var replica, var master) -> of(replica, master);
             case Risk.CannotFollow(var node, var version, var master, var ofMaster) ->
                 of(node, version, master, ofMaster);

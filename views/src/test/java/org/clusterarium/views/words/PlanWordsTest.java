@@ -107,4 +107,13 @@ class PlanWordsTest {
         assertThat(words.risk(new Risk.ServerForgotten("127.0.0.13:6379", "mymaster")))
                 .contains("forget A3");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh-CN"})
+    void aCutOffSuccessorIsToldWithTheAgeOfItsData(String language) {
+        PlanWords words = new PlanWords(Locale.forLanguageTag(language), id -> "A");
+
+        assertThat(words.risk(new Risk.CutOffSuccessor(NODE, NODE, 30))).contains(" 30 ");
+        assertThat(words.risk(new Risk.CutOffSuccessor(NODE, NODE, 0))).doesNotContain("0");
+    }
 }

@@ -92,14 +92,14 @@ public final class FailoverViewModel extends WizardRequest {
         masterDown.set(
                 of.flatMap(picture.topology()::node).filter(picture::isDown).isPresent());
         masterSilent.set(of.filter(id -> !picture.facts().containsKey(id)).isPresent());
-        List<NodeOption> replicas = surveyed
-                .nodes(node -> of.isPresent() && node.masterId().equals(of))
-                .stream()
-                .sorted(Comparator.comparing((NodeOption node) -> !node.usable())
-                        .thenComparing(NodeOption::lacksKeys)
-                        .thenComparing(node -> -picture.factsOf(node.id()).replicationOffset())
-                        .thenComparing(NodeOption::name))
-                .toList();
+        List<NodeOption> replicas =
+                surveyed.nodes(node -> of.isPresent() && picture.topology().isHeir(node.id(), of.get())).stream()
+                        .sorted(Comparator.comparing((NodeOption node) -> !node.usable())
+                                .thenComparing(NodeOption::lacksKeys)
+                                .thenComparing(
+                                        node -> -picture.factsOf(node.id()).replicationOffset())
+                                .thenComparing(NodeOption::name))
+                        .toList();
         replica.offer(replicas);
     }
 

@@ -56,6 +56,11 @@ record LabGuide(
     }
 
     @Override
+    public DeploymentSnapshot polled() {
+        return shown.get();
+    }
+
+    @Override
     public AddressMap routes() {
         return AddressMap.EMPTY;
     }

@@ -1,22 +1,27 @@
 package org.clusterarium.app.engine.monitor.poll;
 
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.WorkGateway;
 import org.clusterarium.app.engine.monitor.survey.Inspector;
 import org.clusterarium.app.engine.monitor.survey.Survey;
 import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -38,6 +43,17 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
         /** One reachable address for each member among the {@link #nodes()}. A seed may be a second address of a member, such as its host name. */
         default List<NodeAddress> members() {
             return nodes();
+        }
+
+        /** What the latest poll has shown. */
+        DeploymentSnapshot polled();
+
+        /** The reachable addresses of those nodes of the latest poll that match. */
+        default Set<NodeAddress> addressesOf(Predicate<ClusterNode> filter) {
+            return polled().topology().nodes().stream()
+                    .filter(filter)
+                    .map(node -> routes().reachable(node.id(), node.address()).withoutBus())
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
         }
 
         AddressMap routes();
@@ -72,7 +88,9 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
 
     /** Asks all nodes now. Blocks. */
     public List<NodeObservation> pollAll() {
-        return new Survey(gateway.forPolling(), guide.routes()).of(guide.nodes(), guide.sentinels());
+        return new Survey(gateway.forPolling(), guide.routes())
+                .recalling(guide.polled().topology())
+                .of(guide.nodes(), guide.sentinels());
     }
 
     /**
@@ -83,6 +101,7 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
     public ClusterSurvey survey(Set<Measure> measures, SurveyProgress progress) {
         return new Inspector(gateway.forPolling(), guide.routes(), nowMicros)
                 .watchedBy(guide.sentinels())
+                .recalling(guide.polled().topology())
                 .withProgress(progress)
                 .at(guide.nodes(), guide.hosts(), measures);
     }

@@ -3,7 +3,6 @@ package org.clusterarium.app.engine.monitor.remote;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
@@ -412,11 +410,9 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                     : nodes().stream().filter(members::contains).toList();
         }
 
-        private Set<NodeAddress> addressesOf(Predicate<ClusterNode> filter) {
-            return latest().topology().nodes().stream()
-                    .filter(filter)
-                    .map(node -> routes().reachable(node.id(), node.address()).withoutBus())
-                    .collect(Collectors.toCollection(LinkedHashSet::new));
+        @Override
+        public DeploymentSnapshot polled() {
+            return latest();
         }
 
         @Override

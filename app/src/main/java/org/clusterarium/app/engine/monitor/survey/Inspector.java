@@ -85,6 +85,7 @@ public final class Inspector {
     private SentinelReports sentinels = SentinelReports.EMPTY;
     private SurveyProgress progress = SurveyProgress.NONE;
     private volatile int nodes;
+    private ClusterTopology polled = ClusterTopology.EMPTY;
 
     /**
      * @param gateway a gateway that takes reachable addresses; this class does not close it
@@ -101,6 +102,12 @@ public final class Inspector {
     /** Adds the reports of the Sentinels that monitor the masters. */
     public Inspector watchedBy(SentinelReports reports) {
         sentinels = reports;
+        return this;
+    }
+
+    /** Adds what the polls of a session know about the roles of servers that no longer answer. */
+    public Inspector recalling(ClusterTopology known) {
+        polled = known;
         return this;
     }
 
@@ -126,7 +133,7 @@ public final class Inspector {
      * @throws IllegalStateException if no node answers
      */
     public ClusterSurvey at(List<NodeAddress> seeds, Map<NodeId, String> hosts, Set<Measure> measures) {
-        return of(new Survey(queries, routes).of(seeds, sentinels), hosts, measures);
+        return of(new Survey(queries, routes).recalling(polled).of(seeds, sentinels), hosts, measures);
     }
 
     /** Surveys nodes that have just been found. */

@@ -26,6 +26,7 @@ import org.clusterarium.model.observe.ProviderReplicas;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.clusterarium.model.topology.NodeId;
@@ -41,12 +42,19 @@ public final class Survey {
     private final AddressMap routes;
     private final ProviderReplicas hidden;
     private final Map<NodeAddress, NodeObservation> answers = new LinkedHashMap<>();
+    private ClusterTopology polled = ClusterTopology.EMPTY;
 
     /** @param gateway a gateway that takes reachable addresses */
     public Survey(ClusterGateway gateway, AddressMap routes) {
         this.reader = new NodeReader(gateway, WallClock::micros, new ReaderContext(routes::announced));
         this.routes = routes;
         this.hidden = new ProviderReplicas(gateway);
+    }
+
+    /** Adds what the polls of a session know about the roles of servers that no longer answer. */
+    public Survey recalling(ClusterTopology known) {
+        polled = known;
+        return this;
     }
 
     /** The answers of all nodes that gave one, the seeds' first. */
@@ -71,6 +79,7 @@ public final class Survey {
                 .join();
         ReplicationAssembler replication = new ReplicationAssembler(new HostResolver()::resolve);
         replication.confirm(sentinels.servers());
+        replication.recallChains(polled, List.copyOf(answers.values()));
         return NodeObservation.inGroups(
                 replication.assembleWithout(List.copyOf(answers.values()), hidden.all()), sentinels);
     }

@@ -85,7 +85,7 @@ final class PromoteStep implements Step {
         } else {
             rights.at(master, "failover");
         }
-        for (ClusterNode follower : context.now().replicasOf(step.master())) {
+        for (ClusterNode follower : context.now().heirsOf(step.master())) {
             if (follower.isUsable()) {
                 rights.at(follower.id(), "info");
                 if (!follower.id().equals(step.replica())) {
@@ -240,7 +240,12 @@ final class PromoteStep implements Step {
         boolean hasOtherName = server.info()
                 .filter(info -> context.mayFollowByAlias(info, step.master()))
                 .isPresent();
+        boolean followsFailedReplica = !isOrderly()
+                && context.now().heirsOf(step.master()).stream()
+                        .flatMap(heir -> heir.masterId().flatMap(context.now()::node).stream())
+                        .anyMatch(one -> !one.id().equals(step.replica()) && server.follows(one.address()));
         return server.follows(master)
+                || followsFailedReplica
                 || hasOtherName
                         && context.now().replicasOf(step.master()).stream()
                                 .anyMatch(one -> context.addressOf(one.id()).equals(server.address()));
