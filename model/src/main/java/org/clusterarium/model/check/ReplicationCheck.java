@@ -63,6 +63,10 @@ public final class ReplicationCheck {
                 if (!isLost(master, merged)) {
                     boolean isCopying = own.isSyncing() && !isTooOld && hasSyncingReplica(master, facts, merged);
                     findings.add(linkDownFinding(replica.id(), master, observation, isCopying));
+                } else if (!merged.has(Capability.BUS)
+                        && merged.node(master).filter(ClusterNode::isReplica).isPresent()) {
+                    // no failover mends a chain whose middle is lost
+                    findings.add(new ReplicationFinding.ReplicaLinkDown(replica.id(), master));
                 }
             } else if (masterState != null
                     && masterState.replicationOffset() - own.replicationOffset() > NodeStatus.NORMAL_LAG_BYTES) {

@@ -341,6 +341,29 @@ class OutsideClusterTest {
                 .contains(new Risk.TwoMasters(MASTER, id(2)), new Risk.CutOffSuccessor(id(2), MASTER, 30));
         assertThat(PlanStaleness.of(plan, chain, picture.facts()::containsKey).isBlocking())
                 .isFalse();
+        // polls do not flag silent servers
+        ClusterTopology polled = chain.with(chain.nodes().stream()
+                .map(node -> node.with(NodeFlag.FAIL, false))
+                .toList());
+        assertThat(PlanStaleness.of(plan, polled, picture.facts()::containsKey).isBlocking())
+                .isFalse();
         assertThat(Projection.after(chain, plan).follows(id(3), id(2))).isTrue();
+    }
+
+    @Test
+    void aReplicaBehindADeadReplicaHasAFinding() {
+        ClusterTopology chain = SERVERS.with(List.of(
+                server(0, Optional.empty()),
+                server(1, Optional.of(MASTER)).with(NodeFlag.FAIL, true),
+                server(2, Optional.of(id(1)))));
+        Map<NodeId, ServerState> facts = Map.of(MASTER, facts(2), id(2), ServerStates.state(100, 1_000, 0, 1, false));
+
+        assertThat(HealthCheck.check(new ClusterObservation(
+                        List.of(new NodeView(MASTER, chain), new NodeView(id(2), chain)),
+                        Map.of(),
+                        facts,
+                        Map.of(),
+                        Map.of())))
+                .contains(new ReplicationFinding.ReplicaLinkDown(id(2), id(1)));
     }
 }

@@ -105,6 +105,7 @@ final class FindingActions {
         return switch (finding) {
             case ReplicationFinding.ReplicationLoop f ->
                 openWizard(WizardKind.REPLICATE, f.replicas().stream().findFirst());
+            case ReplicationFinding.ReplicaLinkDown f -> shortenChain(f.replica());
             case ReplicationFinding.SplitMasters f -> demoteOneMaster(f.masters());
             case ReplicationFinding.SeveralMasters f -> demoteOneMaster(f.masters());
             case ReplicationFinding.ReplicaEmptied f -> failOver(f.master());
@@ -139,7 +140,12 @@ final class FindingActions {
             when cluster.replicasOf(f.master()).stream()
                     .anyMatch(replica -> replica.isUsable() && replica.has(NodeFlag.NOFAILOVER)) ->
                 configure("cluster-replica-no-failover");
-            case PlacementFinding.MasterWithoutReplica f -> addReplica(f.master());
+            case PlacementFinding.MasterWithoutReplica f ->
+                cluster.replicasOf(f.master()).stream()
+                        .flatMap(middle -> cluster.replicasOf(middle.id()).stream())
+                        .flatMap(replica -> shortenChain(replica.id()).stream())
+                        .findFirst()
+                        .or(() -> addReplica(f.master()));
             case PlacementFinding.SlotsUneven _ -> openWizard(WizardKind.REBALANCE, Optional.empty());
             case PlacementFinding.OneHost _, PlacementFinding.FewMasters _ ->
                 openWizard(WizardKind.ADD_NODE, Optional.empty());
@@ -195,6 +201,17 @@ final class FindingActions {
         return draft(server, "ACL SETUSER", users.equals("default") ? "default " + rights : "");
     }
 
+    /** Lets the replica of a replica follow the master. Empty for other nodes, and if it or the master is down. */
+    private Optional<FindingAction> shortenChain(NodeId replica) {
+        boolean hasMasterFurtherUp = cluster.mastersAbove(replica)
+                .skip(1)
+                .flatMap(above -> cluster.node(above).stream())
+                .anyMatch(above -> above.isMaster() && above.isUsable());
+        return hasMasterFurtherUp && cluster.isUsable(replica)
+                ? openWizard(WizardKind.REPLICATE, Optional.of(replica))
+                : Optional.empty();
+    }
+
     /** Empty for a dead master, which cannot fill a new replica. */
     private Optional<FindingAction> addReplica(NodeId master) {
         return cluster.node(master).filter(node -> !node.isUsable()).isPresent()
@@ -223,7 +240,8 @@ final class FindingActions {
     private Optional<FindingAction> replaceMaster(List<NodeId> replicas) {
         return cluster.masters().stream()
                 .map(ClusterNode::id)
-                .filter(master -> replicas.stream().anyMatch(replica -> cluster.isHeir(replica, master)))
+                .filter(master -> replicas.stream()
+                        .anyMatch(replica -> cluster.mastersAbove(replica).anyMatch(master::equals)))
                 .findFirst()
                 .flatMap(master -> failOver(master));
     }

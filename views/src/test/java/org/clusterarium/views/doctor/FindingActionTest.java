@@ -24,9 +24,12 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
@@ -243,5 +246,30 @@ class FindingActionTest {
 
         assertThat(repair.apply(topology.masters().getLast().id())).contains(FindingAction.Fix.GIVE_UP_SLOTS);
         assertThat(repair.apply(master)).isEmpty();
+    }
+
+    @Test
+    void aReplicaBehindADeadReplicaIsOfferedTheMaster() {
+        ClusterNode top = chained(1, Optional.empty());
+        ClusterNode middle = chained(2, Optional.of(top.id())).with(NodeFlag.FAIL, true);
+        ClusterNode last = chained(3, Optional.of(middle.id()));
+        FindingActions actions = new FindingActions(
+                new ClusterTopology(Shape.REPLICATION, List.of(top, middle, last)), Optional.empty());
+        FindingAction move = new FindingAction.Wizard(WizardKind.REPLICATE, Optional.of(last.id()));
+
+        assertThat(actions.of(new ReplicationFinding.ReplicaLinkDown(last.id(), middle.id())))
+                .contains(move);
+        assertThat(actions.of(new PlacementFinding.MasterWithoutReplica(top.id())))
+                .contains(move);
+    }
+
+    private static ClusterNode chained(int port, Optional<NodeId> master) {
+        NodeAddress address = new NodeAddress("10.0.0.1", port, 0);
+        return ClusterNode.of(
+                AddressId.of(address),
+                address,
+                master.isPresent() ? NodeFlag.REPLICA : NodeFlag.MASTER,
+                master,
+                SlotSet.EMPTY);
     }
 }
