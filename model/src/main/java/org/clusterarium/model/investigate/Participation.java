@@ -21,5 +21,8 @@ public record Participation(
      * @param reason the server's error message
      * @param unknownCommand the name of the command if the server does not have it; else empty
      */
-    public record Refusal(String user, Set<String> rights, String reason, String unknownCommand) {}
+    public record Refusal(String user, Set<String> rights, String reason, String unknownCommand) {
+        /** The node does not answer at all. */
+        public static final Refusal SILENT = new Refusal("", Set.of(), "", "");
+    }
 }

@@ -225,8 +225,11 @@ public final class InvestigationWords {
                         quantities.count(clients),
                         Math.ceilDiv(clients, CLIENTS_PER_MILLI))));
         Map<String, Set<String>> lacking = new TreeMap<>();
+        Set<String> silent = new TreeSet<>();
         participation.refusals().forEach((node, refusal) -> {
-            if (refusal.rights().isEmpty() && !refusal.unknownCommand().isEmpty()) {
+            if (refusal.equals(Participation.Refusal.SILENT)) {
+                silent.add(node.hostAndPort());
+            } else if (refusal.rights().isEmpty() && !refusal.unknownCommand().isEmpty()) {
                 String key = refusal.unknownCommand().equals("MONITOR") ? "missing.monitor" : "missing.command";
                 missing.add(texts.get(key, node.hostAndPort(), refusal.unknownCommand()));
             } else if (refusal.rights().isEmpty()) {
@@ -237,6 +240,9 @@ public final class InvestigationWords {
                         .add(node.hostAndPort());
             }
         });
+        if (!silent.isEmpty()) {
+            missing.add(texts.get("missing.silent", String.join(", ", silent)));
+        }
         lacking.forEach((line, where) -> missing.add(texts.get("missing.rights", String.join(", ", where), line)));
         return missing;
     }

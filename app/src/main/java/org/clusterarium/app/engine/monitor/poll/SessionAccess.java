@@ -23,6 +23,7 @@ import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 
@@ -43,6 +44,11 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
         /** One reachable address for each member among the {@link #nodes()}. A seed may be a second address of a member, such as its host name. */
         default List<NodeAddress> members() {
             return nodes();
+        }
+
+        /** The members that did not answer the latest poll, by their reachable addresses. */
+        default Set<NodeAddress> silent() {
+            return addressesOf(node -> node.isMember() && !node.has(NodeFlag.NOADDR) && !polled().answers(node.id()));
         }
 
         /** What the latest poll has shown. */

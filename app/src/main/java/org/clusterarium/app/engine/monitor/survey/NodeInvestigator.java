@@ -48,6 +48,7 @@ public final class NodeInvestigator implements Investigator {
     private final Map<NodeAddress, Participation.Refusal> refusals = new LinkedHashMap<>();
     private final Map<NodeAddress, Long> crowded = new LinkedHashMap<>();
     private int answered;
+    private List<NodeAddress> unasked = List.of();
 
     /**
      * The gateway and logins for asking nodes. This class does not close them.
@@ -62,9 +63,19 @@ public final class NodeInvestigator implements Investigator {
         this.nodes = List.copyOf(nodes);
     }
 
+    /** Counts silent members as missing from each result. They are not asked for that, because each question could cost a timeout. */
+    public NodeInvestigator missing(Collection<NodeAddress> silent) {
+        unasked = silent.stream()
+                .filter(one ->
+                        nodes.stream().noneMatch(node -> node.hostAndPort().equals(one.hostAndPort())))
+                .toList();
+        unasked.forEach(node -> refusals.put(node, Participation.Refusal.SILENT));
+        return this;
+    }
+
     @Override
     public Participation participation() {
-        return new Participation(nodes.size(), answered, Map.copyOf(refusals), Map.copyOf(crowded));
+        return new Participation(nodes.size() + unasked.size(), answered, Map.copyOf(refusals), Map.copyOf(crowded));
     }
 
     @Override

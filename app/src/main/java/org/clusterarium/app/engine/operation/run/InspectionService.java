@@ -67,8 +67,9 @@ record InspectionService(
     @Override
     public <T> CompletionStage<T> investigate(Function<Investigator, T> questions) {
         return tasks.submit(() -> questions.apply(new NodeInvestigator(
-                new NodeInvestigator.Access(session.gateway(), session.secrets()),
-                session.guide().members())));
+                        new NodeInvestigator.Access(session.gateway(), session.secrets()),
+                        session.guide().members())
+                .missing(session.guide().silent())));
     }
 
     @Override
