@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Finds the moment at which the picture shows an event. Nodes are drawn as the last poll saw them, so the picture is still healthy at the moment of a kill. */
+/** Finds the moment at which the picture shows an event. Nodes are drawn as the last poll saw them, and that poll can be older than the event. */
 public final class ShownMoments {
     /** The poll that shows an event follows within this time, in microseconds. */
     public static final long NEXT_POLL_MICROS = 2_000_000;
@@ -63,7 +63,7 @@ public final class ShownMoments {
                 : micros;
     }
 
-    /** Returns a poll without the answers of the nodes that were killed or paused between it and a moment, dated at the last stop. It is the same object if there are none. */
+    /** Returns a poll without the answers of the nodes that were killed or paused between it and a moment. The copy has the time of the last stop. Without a stop, it returns the same object. */
     public static DeploymentSnapshot withStops(DeploymentSnapshot poll, Timeline timeline, long micros) {
         DeploymentSnapshot now = poll;
         for (TraceEvent event : timeline.events(Math.min(poll.timeMicros(), micros) + 1, micros + 1)) {

@@ -172,7 +172,7 @@ public final class TopologyPoller implements AutoCloseable {
     private boolean awaitNextRound() throws InterruptedException {
         long restEndNanos = System.nanoTime() + labPause().toNanos();
         boolean isRequested = wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS) != null;
-        while (!closed && restEndNanos - System.nanoTime() > 0 && !hasNewHalt()) {
+        while (!closed && restEndNanos - System.nanoTime() > 0) {
             isRequested |= wakeUps.poll(restEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS) != null;
         }
         return isRequested;
