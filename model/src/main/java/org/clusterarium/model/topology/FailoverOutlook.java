@@ -71,7 +71,9 @@ public record FailoverOutlook(
                 .max(Comparator.comparing(
                                 (SentinelReports.Opinion one) -> !one.sentinel().inTilt())
                         .thenComparingInt(one ->
-                                one.master().usableSentinels() - one.master().neededSentinels()));
+                                one.master().usableSentinels() - one.master().neededSentinels())
+                        // after SENTINEL RESET, one knows no replica while the others do
+                        .thenComparing(one -> !one.master().replicas().isEmpty()));
         if (best.isEmpty()) {
             return new FailoverOutlook(Obstacle.UNKNOWN, 0, 0, 0, 0, 0, List.of(), Map.of());
         }

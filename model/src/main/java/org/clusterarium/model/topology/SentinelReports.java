@@ -112,13 +112,14 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                                 .toList()));
     }
 
-    /** The opinion that counts most: that of the latest failover, and of those the one that sees most Sentinels. */
+    /** The opinion that counts most: that of the latest failover, and of those the one that sees most Sentinels. In a tie, one that knows replicas wins. */
     public Optional<Opinion> leading(String master) {
         return opinions(master).stream()
                 .max(Comparator.comparingLong(
                                 (Opinion opinion) -> opinion.master().configEpoch())
                         .thenComparingInt(opinion -> opinion.master().usableSentinels()
-                                - opinion.master().neededSentinels()));
+                                - opinion.master().neededSentinels())
+                        .thenComparing(opinion -> !opinion.master().replicas().isEmpty()));
     }
 
     /** Whether a leader has promoted a replica. It then sends clients there, but lists the old master until all replicas follow. */

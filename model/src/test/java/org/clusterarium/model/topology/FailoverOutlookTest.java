@@ -2,7 +2,10 @@ package org.clusterarium.model.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
 import org.junit.jupiter.api.Test;
@@ -151,5 +154,31 @@ class FailoverOutlookTest {
     void sentinelsInTiltModeDoNotCountForTheQuorum() {
         assertThat(outlook(new Sentinels(3).inTilt(3)).hindrance()).isEqualTo(Obstacle.NONE);
         assertThat(outlook(new Sentinels(3).inTilt(2, 3)).hindrance()).isEqualTo(Obstacle.TILT);
+    }
+
+    @Test
+    void oneSentinelThatWasResetDoesNotSpeakForAll() {
+        List<SentinelReports.SentinelReport> all =
+                new ArrayList<>(new Sentinels(3).reports().all());
+        SentinelReports.SentinelReport first = all.getFirst();
+        MasterReport known = first.masters().getFirst();
+        MasterReport reset = new MasterReport(
+                known.name(),
+                known.instance(),
+                known.settings(),
+                known.configEpoch(),
+                "",
+                known.infoMillis(),
+                false,
+                List.of(),
+                known.sentinels());
+        all.set(
+                0,
+                new SentinelReports.SentinelReport(
+                        first.address(), Optional.of(first.key()), "run1", true, 1, false, "", List.of(reset)));
+        SentinelReports reports = new SentinelReports(all);
+
+        assertThat(FailoverOutlook.of(reports, Sentinels.NAME).hindrance()).isEqualTo(FailoverOutlook.Obstacle.NONE);
+        assertThat(reports.servers()).contains(Sentinels.server(2));
     }
 }

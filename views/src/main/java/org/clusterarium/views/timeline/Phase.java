@@ -132,6 +132,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 .toList();
         return ClientOutages.overlay(
                 withUntoldRecovery(withForgottenSuspects(withoutCutWaits(phases), steps, last), timeline).stream()
+                        .flatMap(phase -> SentinelResets.interrupt(phase, steps, timeline).stream())
                         .map(phase -> phase.unlessOnlyReplicas(steps, timeline))
                         .toList(),
                 interruptions);
@@ -188,7 +189,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             return phases;
         }
         List<Phase> all = new ArrayList<>(phases);
-        PhaseSteps.afterReset(steps, now, last).ifPresent(after -> {
+        SentinelResets.rest(steps, now, last).ifPresent(after -> {
             all.set(all.size() - 1, new Phase(last.kind, last.fromMicros, after.fromMicros));
             all.add(after);
         });

@@ -1,7 +1,6 @@
 package org.clusterarium.views.timeline;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -134,25 +133,6 @@ final class PhaseSteps {
                 .flatMap(host -> host.nodes().stream()
                         .filter(node ->
                                 step.fault().orElseThrow().isFor(host.host().name(), node)));
-    }
-
-    /** The part of the last phase after the first SENTINEL RESET that follows the latest SDOWN. */
-    static Optional<Phase> afterReset(List<StoryStep> steps, DeploymentSnapshot now, Phase last) {
-        Optional<StoryStep> reset = Optional.empty();
-        for (StoryStep step : steps.reversed()) {
-            String event = step.news().map(ParsedSentinelEvent::event).orElse("");
-            if (event.equals("+reset-master")) {
-                reset = Optional.of(step);
-            } else if (event.equals("+sdown")) {
-                boolean isListed =
-                        Phase.lostNode(step).flatMap(now.topology()::node).isPresent();
-                return reset.map(first -> new Phase(
-                        isListed ? Phase.Kind.ANSWERS : Phase.Kind.FORGOTTEN,
-                        Math.clamp(first.timeMicros(), last.fromMicros(), last.toMicros()),
-                        last.toMicros()));
-            }
-        }
-        return Optional.empty();
     }
 
     /** Whether only links of plain replication are cut, and the client could write throughout the phase. */

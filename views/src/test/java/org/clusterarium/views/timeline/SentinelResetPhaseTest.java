@@ -23,26 +23,43 @@ import org.junit.jupiter.api.Test;
 class SentinelResetPhaseTest {
     private static final long SECOND = 1_000_000;
 
+    private static final NodeId SENTINEL = new NodeId("5".repeat(NodeId.LENGTH));
+
     @Test
     void aResetEndsTheSuspicionOfAMasterThatAnswers() {
+        assertThat(Phase.of(withReset(true), 30 * SECOND))
+                .endsWith(
+                        new Phase(Phase.Kind.SUSPECTED, 10 * SECOND, 15 * SECOND),
+                        new Phase(Phase.Kind.ANSWERS, 15 * SECOND, 30 * SECOND));
+    }
+
+    @Test
+    void aDeadMasterIsOnlySilentBetweenAResetAndTheNextSuspicion() {
+        RecordedTimeline timeline = withReset(false);
+        timeline.append(new TraceEvent.SentinelPublished(25 * SECOND, SENTINEL, "+sdown", "master shop 10.0.0.2 6379"));
+
+        assertThat(Phase.of(timeline, 30 * SECOND))
+                .endsWith(
+                        new Phase(Phase.Kind.SUSPECTED, 10 * SECOND, 15 * SECOND),
+                        new Phase(Phase.Kind.SILENT, 15 * SECOND, 25 * SECOND),
+                        new Phase(Phase.Kind.SUSPECTED, 25 * SECOND, 30 * SECOND));
+    }
+
+    private static RecordedTimeline withReset(boolean isAlive) {
         NodeId master = AddressId.of(NodeAddress.of("10.0.0.2", 6379));
         ClusterTopology servers = new ClusterTopology(
                 Shape.REPLICATION,
                 ClusterNodesParser.parse(master.value() + " 10.0.0.2:6379@0 master - 0 0 0 connected")
                         .nodes());
-        NodeStatus answers = new NodeStatus(
-                master, ProcessState.UNKNOWN, true, 1, 0, 0, 0, 0, OptionalLong.empty(), false, "", false);
+        NodeStatus status = new NodeStatus(
+                master, ProcessState.UNKNOWN, isAlive, 1, 0, 0, 0, 0, OptionalLong.empty(), false, "", false);
         RecordedTimeline timeline = new RecordedTimeline();
         timeline.append(new DeploymentSnapshot(
-                0, servers, List.of(), Map.of(master, answers), ClusterHealth.UNKNOWN, ProbeReport.NONE));
-        NodeId sentinel = new NodeId("5".repeat(NodeId.LENGTH));
-        timeline.append(new TraceEvent.SentinelPublished(10 * SECOND, sentinel, "+sdown", "master shop 10.0.0.2 6379"));
-        timeline.append(
-                new TraceEvent.SentinelPublished(15 * SECOND, sentinel, "+reset-master", "master shop 10.0.0.2 6379"));
+                0, servers, List.of(), Map.of(master, status), ClusterHealth.UNKNOWN, ProbeReport.NONE));
 
-        assertThat(Phase.of(timeline, 30 * SECOND))
-                .endsWith(
-                        new Phase(Phase.Kind.SUSPECTED, 10 * SECOND, 15 * SECOND),
-                        new Phase(Phase.Kind.ANSWERS, 15 * SECOND, 30 * SECOND));
+        timeline.append(new TraceEvent.SentinelPublished(10 * SECOND, SENTINEL, "+sdown", "master shop 10.0.0.2 6379"));
+        timeline.append(
+                new TraceEvent.SentinelPublished(15 * SECOND, SENTINEL, "+reset-master", "master shop 10.0.0.2 6379"));
+        return timeline;
     }
 }
