@@ -58,7 +58,7 @@ public sealed interface Situation {
     /**
      * A replica is collecting votes.
      *
-     * @param awaited masters that have not voted yet
+     * @param awaited masters that have not voted for any candidate in this epoch
      */
     record Voting(NodeId candidate, int votes, int needed, List<NodeId> awaited) implements Situation {}
 

@@ -174,9 +174,18 @@ final class SituationReader {
                         && step.epoch() == last.epoch())
                 .flatMap(step -> step.subject().stream())
                 .collect(Collectors.toSet());
+        // a master has one vote in each epoch
+        Set<NodeId> taken = steps.stream()
+                .filter(step -> step.kind() == StoryKind.VOTE
+                        && !step.actor().equals(last.actor())
+                        && step.epoch() == last.epoch())
+                .flatMap(step -> step.subject().stream())
+                .collect(Collectors.toSet());
         List<NodeId> awaited = topology.owners().stream()
                 .map(ClusterNode::id)
-                .filter(voter -> !voted.contains(voter) && !forecast.lost().contains(voter))
+                .filter(voter -> !voted.contains(voter)
+                        && !taken.contains(voter)
+                        && !forecast.lost().contains(voter))
                 .toList();
         int needed = forecast.votes().needed();
         // show no more votes than needed, because the candidate stops counting when it has won

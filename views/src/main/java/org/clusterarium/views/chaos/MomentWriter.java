@@ -146,8 +146,8 @@ public final class MomentWriter {
     private MomentSentence voting(Situation.Voting it, NodeNames names) {
         String now = messages.get("moment.voting", names.of(it.candidate()), it.votes(), it.needed());
         int missing = it.needed() - it.votes();
-        if (missing <= 0 || it.awaited().isEmpty()) {
-            return new MomentSentence(now, "");
+        if (missing <= 0 || it.awaited().size() < missing) {
+            return new MomentSentence(now, missing <= 0 ? "" : messages.get("moment.voting.split"));
         }
         String voters = it.awaited().stream()
                 .map(names::of)

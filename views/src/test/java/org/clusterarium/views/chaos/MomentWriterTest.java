@@ -11,6 +11,9 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Test;
@@ -96,6 +99,24 @@ class MomentWriterTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aCandidateDoesNotWaitForAVoteThatAnotherOneHas() {
+        Timeline failover = new SampleDeployment(SampleDeployment.END).timeline();
+        long now = SampleDeployment.KILL + 5_860_000;
+        RecordedTimeline split = new RecordedTimeline();
+        failover.snapshots(0, now).forEach(split::append);
+        failover.events(0, now).forEach(split::append);
+        long epoch = failover.events(0, now).stream()
+                .filter(TraceEvent.VoteGranted.class::isInstance)
+                .mapToLong(vote -> ((TraceEvent.VoteGranted) vote).epoch())
+                .max()
+                .orElseThrow();
+        split.append(
+                new TraceEvent.VoteGranted(now, SampleDeployment.HOST03_6381, SampleDeployment.HOST03_6382, epoch));
+
+        assertThat(writer.write(split, now).next()).endsWith("it must wait for a new election.");
     }
 
     private static String write(Situation situation, Locale language) {
