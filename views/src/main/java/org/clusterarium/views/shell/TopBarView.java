@@ -175,6 +175,10 @@ final class TopBarView extends HBox {
                 .orElse(null));
     }
 
+    void refresh() {
+        viewModel.update();
+    }
+
     void dispose() {
         subscriptions.forEach(Subscription::unsubscribe);
         fleet.dispose();

@@ -70,7 +70,8 @@ public final class TopBarViewModel {
         updates.unsubscribe();
     }
 
-    private void update() {
+    /** Reads all values again. The mode changes without an event, also while time is paused. */
+    void update() {
         pills.set(current());
     }
 

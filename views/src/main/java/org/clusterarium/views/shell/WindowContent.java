@@ -242,6 +242,7 @@ final class WindowContent extends StackPane {
     }
 
     void draw() {
+        topBar.refresh();
         startPicture().ifPresent(StartPicture::draw);
         if (window.page().get() instanceof Page.Watching) {
             deployment().draw();
