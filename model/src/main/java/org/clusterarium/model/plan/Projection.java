@@ -124,10 +124,20 @@ public final class Projection {
         if (mode == FailoverMode.TAKEOVER && !hasBus) {
             change(master, node -> node.withFlags(EnumSet.of(NodeFlag.MASTER, NodeFlag.FAIL)));
             new ClusterTopology(Shape.REPLICATION, List.copyOf(nodes.values()))
-                    .heirsOf(master)
-                    .forEach(heir -> change(heir.id(), node -> node.asReplicaOf(master)));
+                    .heirsOf(master).stream()
+                            .filter(ClusterNode::isUsable)
+                            .forEach(heir -> change(heir.id(), node -> node.asReplicaOf(master)));
         }
+        // no Sentinel and no bus tells a dead replica of its new master
+        List<ClusterNode> untold = nodes.values().stream()
+                .filter(node -> mode == FailoverMode.TAKEOVER
+                        && !hasBus
+                        && node.isReplica()
+                        && !node.isUsable()
+                        && !node.id().equals(replica))
+                .toList();
         failOver(replica, master);
+        untold.forEach(node -> nodes.put(node.id(), node));
     }
 
     void failOver(NodeId replica, NodeId master) {

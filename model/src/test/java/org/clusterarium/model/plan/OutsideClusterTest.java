@@ -348,6 +348,9 @@ class OutsideClusterTest {
         assertThat(PlanStaleness.of(plan, polled, picture.facts()::containsKey).isBlocking())
                 .isFalse();
         assertThat(Projection.after(chain, plan).follows(id(3), id(2))).isTrue();
+        assertThat(Projection.after(chain, plan).follows(id(1), MASTER))
+                .as("the dead replica gets no order")
+                .isTrue();
     }
 
     @Test
