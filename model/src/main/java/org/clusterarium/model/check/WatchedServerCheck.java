@@ -57,7 +57,17 @@ final class WatchedServerCheck {
                 idOf(master.instance()),
                 outlook.hindrance(),
                 outlook.successors().stream().map(AddressId::of).toList(),
-                master.settings().downAfterMillis());
+                quorumDownAfterMillis(reports, name, master));
+    }
+
+    /** The time after which as many Sentinels as the quorum hold the master to be down. Each has its own setting. */
+    private static long quorumDownAfterMillis(SentinelReports reports, String name, MasterReport master) {
+        return reports.opinions(name).stream()
+                .mapToLong(one -> one.master().settings().downAfterMillis())
+                .sorted()
+                .limit(Math.max(1, master.settings().quorum()))
+                .max()
+                .orElse(master.settings().downAfterMillis());
     }
 
     private void checkMaster() {

@@ -33,7 +33,9 @@ final class SentinelFailover {
         this.group = group;
         this.sentinels = watching.reports().opinions(name).stream()
                 // a Sentinel in TILT mode accepts a failover, but does not carry it out for up to 30 seconds
-                .sorted(Comparator.comparing(opinion -> opinion.sentinel().inTilt()))
+                .sorted(Comparator.comparing((SentinelReports.Opinion opinion) ->
+                                opinion.master().replicas().isEmpty())
+                        .thenComparing(opinion -> opinion.sentinel().inTilt()))
                 .map(opinion -> opinion.sentinel().address())
                 .toList();
     }
@@ -66,6 +68,15 @@ final class SentinelFailover {
         reports.otherName(name, server).ifPresent(other -> {
             throw new RefusedException(PlanObstacle.WATCHED_TWICE, name, other);
         });
+    }
+
+    /** The master's name if no Sentinel knows a replica, as after SENTINEL RESET. Empty if one is silent: it may know more, and would overrule the others later. */
+    Optional<String> nameWithoutReplicas() {
+        SentinelReports reports = watching.reports();
+        boolean knowNone = reports.all().stream().allMatch(SentinelReports.SentinelReport::answers)
+                && reports.opinions(name).stream()
+                        .allMatch(one -> one.master().replicas().isEmpty());
+        return knowNone ? Optional.of(name) : Optional.empty();
     }
 
     /** The replica that Sentinels would choose among some. */

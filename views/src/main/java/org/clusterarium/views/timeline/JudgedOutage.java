@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.views.theme.Token;
 
@@ -116,6 +117,12 @@ final class JudgedOutage {
                         && troubles.stream().limit(1).anyMatch(first -> first.fromMicros() > to + VERDICT_LAG_MICROS)) {
             return all;
         }
+        // a reset of the Sentinels divides the silence with which an outage began
+        boolean beganSilent = troubles.stream()
+                .anyMatch(phase ->
+                        phase.kind() == Phase.Kind.SILENT && Math.abs(phase.fromMicros() - from) <= VERDICT_LAG_MICROS);
+        Predicate<Phase> isUnrelated =
+                phase -> isLaterSilence(phase, from) && !(beganSilent && phase.kind() == Phase.Kind.SILENT);
         // beside a phase that tells the outage, a short overlap is only the lag of the verdict
         boolean isTold = troubles.stream()
                 .anyMatch(phase ->
@@ -123,9 +130,9 @@ final class JudgedOutage {
         return Outages.cover(
                 all,
                 new Phase(Phase.Kind.OUTAGE, from, to),
-                (phase, any) -> (!isTrouble(phase) || isLaterSilence(phase, from))
+                (phase, any) -> (!isTrouble(phase) || isUnrelated.test(phase))
                         && (!isTold
-                                || isLaterSilence(phase, from)
+                                || isUnrelated.test(phase)
                                 || Math.min(to, phase.toMicros()) - Math.max(from, phase.fromMicros())
                                         >= VERDICT_LAG_MICROS));
     }

@@ -17,4 +17,17 @@ class JudgedOutageTest {
                         new Phase(Kind.BEFORE, 0, 17_000_000), new Phase(Kind.OFF_NOTICED, 17_000_000, 23_000_000))))
                 .endsWith(new Phase(Kind.OUTAGE, 10_000_000, 23_000_000));
     }
+
+    @Test
+    void aSilenceThatGoesOnAfterASuspicionIsNoOutageOfItsOwn() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(10_000_000, HealthState.OUTAGE, () -> 10_000_000);
+        List<Phase> phases = List.of(
+                new Phase(Phase.Kind.BEFORE, 0, 10_000_000),
+                new Phase(Phase.Kind.SILENT, 10_000_000, 18_000_000),
+                new Phase(Phase.Kind.SUSPECTED, 18_000_000, 22_000_000),
+                new Phase(Phase.Kind.SILENT, 22_000_000, 60_000_000));
+
+        assertThat(judged.overlay(phases)).isEqualTo(phases);
+    }
 }
