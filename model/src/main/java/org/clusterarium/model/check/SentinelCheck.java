@@ -134,7 +134,7 @@ public final class SentinelCheck {
         switch (outlook.hindrance()) {
             case NO_QUORUM -> {
                 // skip a quorum above the number of Sentinels: checkCountAndQuorum reports it
-                if (outlook.quorum() <= master.voters()) {
+                if (outlook.quorum() <= Math.max(master.voters(), watchers(name))) {
                     findings.add(new SentinelFinding.QuorumLost(name, outlook.usable(), outlook.quorum()));
                 }
             }
@@ -239,7 +239,19 @@ public final class SentinelCheck {
                 .isPresent();
     }
 
+    /** The Sentinels that answer and watch this master. Clones count once. */
+    private long watchers(String name) {
+        return reports.opinions(name).stream()
+                .map(one -> one.sentinel().key())
+                .distinct()
+                .count();
+    }
+
     private void checkCountAndQuorum(String name, MasterReport master) {
+        if (master.settings().quorum() > master.voters() && master.settings().quorum() <= watchers(name)) {
+            // enough Sentinels watch, but they have not found each other: a lower quorum would be the wrong repair
+            return;
+        }
         Set<String> hosts = master.sentinels().stream()
                 .map(other -> machineOf(other.address()))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -407,4 +407,18 @@ class SentinelCheckTest {
         assertThat(SentinelCheck.check(new SentinelReports(all), Optional.of(seen)))
                 .hasAtLeastOneElementOfType(SentinelFinding.Few.class);
     }
+
+    @Test
+    void sentinelsThatHaveNotMetLackAQuorumThatIsNotTooHigh() {
+        List<MasterReport> alone = new Sentinels(1).reports().all().getFirst().masters();
+        SentinelReports reports = new SentinelReports(new Sentinels(3)
+                .reports().all().stream()
+                        .map(one -> new SentinelReport(
+                                one.address(), Optional.of(one.key()), one.key().value(), true, 1, false, "", alone))
+                        .toList());
+
+        assertThat(SentinelCheck.check(reports, Optional.empty()))
+                .hasAtLeastOneElementOfType(SentinelFinding.QuorumLost.class)
+                .doesNotHaveAnyElementsOfTypes(SentinelFinding.QuorumTooHigh.class);
+    }
 }
