@@ -33,11 +33,7 @@ public final class FailoverPlanner {
         PlanBuilder plan = PlanBuilder.of(PlanKind.FAILOVER, picture);
         FailoverMode mode = mode(picture, master, request.allowTakeover());
         Optional<SentinelFailover> watched = SentinelFailover.of(picture, master);
-        Optional<String> withoutReplicas =
-                watched.filter(any -> picture.isDown(master)).flatMap(SentinelFailover::nameWithoutReplicas);
-        if (withoutReplicas.isPresent()) {
-            return SentinelPlanner.takeOver(picture, withoutReplicas.get(), master.id(), replica);
-        }
+        watched.filter(any -> picture.isDown(master)).ifPresent(sentinels -> sentinels.requireKnown(replica.id()));
         List<PlanStep> steps = watched.isPresent() && request.replica().isEmpty()
                 ? watched.get().promoteAny(replica.id(), mode)
                 : promote(picture, replica.id(), master, mode);

@@ -285,6 +285,8 @@ public enum PlanObstacle {
             "Sentinel {0} refuses the host name: {1}. Use the IP address, or send SENTINEL CONFIG SET resolve-hostnames yes to all Sentinels and try again"),
     SENTINEL_TAKES_ONLY_IP(
             "Sentinel {0} refuses the host name: {1}. Use the IP address. Host names need Sentinel 6.2 or later"),
+    REPLICAS_FORGOTTEN(
+            "The Sentinels know no replica, so they cannot promote {0}. Stop all Sentinels. In the file of each, also of those that were down, name {0} as the master and delete its known-replica line. Then promote {0} here, and start them. Start {1} only as its replica"),
     FAILOVER_GIVEN_UP("Sentinel {0} gave up the failover, and no replica was promoted. Its log tells why"),
     LINK_TOO_OLD(
             "Sentinel {0} refuses the replica, because it lost its master {1} s ago. To accept its data, send {2} to this Sentinel and try again. Then set it back to {3}"),

@@ -70,13 +70,15 @@ final class SentinelFailover {
         });
     }
 
-    /** The master's name if no Sentinel knows a replica, as after SENTINEL RESET. Empty if one is silent: it may know more, and would overrule the others later. */
-    Optional<String> nameWithoutReplicas() {
-        SentinelReports reports = watching.reports();
-        boolean knowNone = reports.all().stream().allMatch(SentinelReports.SentinelReport::answers)
-                && reports.opinions(name).stream()
-                        .allMatch(one -> one.master().replicas().isEmpty());
-        return knowNone ? Optional.of(name) : Optional.empty();
+    /**
+     * Refuses if no Sentinel knows a replica, as after SENTINEL RESET. They find replicas only through the master. A promotion without them is no way out: the reset has
+     * also erased the Sentinels that are down, and one of those would later turn the new master back into a replica.
+     */
+    void requireKnown(NodeId replica) {
+        if (watching.reports().opinions(name).stream()
+                .allMatch(one -> one.master().replicas().isEmpty())) {
+            throw new RefusedException(PlanObstacle.REPLICAS_FORGOTTEN, replica, former);
+        }
     }
 
     /** The replica that Sentinels would choose among some. */

@@ -313,23 +313,6 @@ public final class SentinelPlanner {
         return FailoverPlanner.plan(picture, new FailoverRequest(master, replica, true));
     }
 
-    /** Promotes a replica that the Sentinels do not know, and lets them monitor it. They find replicas only through the master, which is dead. */
-    static Plan takeOver(ClusterPicture picture, String name, NodeId master, ClusterNode replica) {
-        SentinelPlanner planner = new SentinelPlanner(picture, PlanKind.FAILOVER);
-        planner.plan.add(new PlanStep.Failover(replica.id(), master, FailoverMode.TAKEOVER));
-        // all forget the old master first, because its config epoch would win against that of the new one
-        remove(picture, name).steps().forEach(planner.plan::add);
-        for (SentinelReports.Opinion one : planner.opinions(name)) {
-            watch(
-                    planner.plan,
-                    name,
-                    replica.address(),
-                    one.master().settings(),
-                    one.sentinel().address());
-        }
-        return planner.plan.build();
-    }
-
     private List<SentinelReports.Opinion> opinions(String name) {
         List<SentinelReports.Opinion> opinions = reports.opinions(name);
         if (opinions.isEmpty()) {

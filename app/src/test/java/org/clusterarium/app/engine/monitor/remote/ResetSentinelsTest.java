@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.monitor.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open;
 
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.Plan;
@@ -33,7 +35,7 @@ class ResetSentinelsTest {
     private Path journals;
 
     @Test
-    void aReplicaThatResetSentinelsDoNotKnowIsPromotedAndThenWatched() {
+    void aReplicaThatResetSentinelsDoNotKnowIsPromotedOnlyWhileTheyAreStopped() {
         try (TestDeployment group =
                         TestDeployment.replicated(TestServer.REDIS_7, 2).withSentinels(TestServer.REDIS_7, 3);
                 RemoteSession session = open(group.sentinels().getFirst(), journals)) {
@@ -66,15 +68,16 @@ class ResetSentinelsTest {
 
             session.switchMode(ConnectionMode.OPERATE, "");
             Operations operations = session.operations().orElseThrow();
-            Plan plan = FailoverPlanner.plan(
-                    session.inspection()
-                            .orElseThrow()
-                            .survey(Set.of())
-                            .toCompletableFuture()
-                            .join()
-                            .picture(),
-                    new FailoverRequest(master, Optional.of(replica), false));
-            operations.start(plan, OperationPace.FULL).toCompletableFuture().join();
+            assertThatThrownBy(() -> failover(session, master, replica)).hasMessageContaining("Stop all Sentinels");
+
+            group.sentinels().forEach(RedisProcess::kill);
+            Await.until(
+                    "they are silent",
+                    () -> session.latest().sentinels().answering().isEmpty());
+            operations
+                    .start(failover(session, master, replica), OperationPace.FULL)
+                    .toCompletableFuture()
+                    .join();
             Await.until(
                     "the plan has ended",
                     () -> Set.of(OperationPhase.DONE, OperationPhase.FAILED)
@@ -84,12 +87,19 @@ class ResetSentinelsTest {
             String port = Integer.toString(group.server(1).address().port());
             assertThat(group.server(1).ask("INFO", "replication")).contains("role:master");
             assertThat(group.server(2).ask("INFO", "replication")).contains("master_port:" + port);
-            assertThat(group.sentinels())
-                    .allMatch(one -> one.ask("INFO", "sentinel").contains(":" + port + ","));
         }
     }
 
     private static NodeId id(RedisProcess server) {
         return AddressId.of(server.address());
+    }
+
+    private static Plan failover(RemoteSession session, NodeId master, NodeId replica) {
+        ClusterSurvey survey = session.inspection()
+                .orElseThrow()
+                .survey(Set.of())
+                .toCompletableFuture()
+                .join();
+        return FailoverPlanner.plan(survey.picture(), new FailoverRequest(master, Optional.of(replica), false));
     }
 }
