@@ -189,13 +189,21 @@ public final class ReplicationAssembler {
             for (String ip : resolved.getOrDefault(address.host(), List.of(address.host()))) {
                 ClusterNode first = byEndpoint.computeIfAbsent(ip + " " + address.port(), free -> server);
                 if (!first.equals(server) && !watched.containsKey(server.id())) {
-                    aliases.remove(first.id());
-                    aliases.put(server.id(), first.id());
-                    if (!remembered.containsKey(first.id())) {
-                        rememberPeer(first);
-                    }
+                    merge(server.id(), first);
                 }
             }
+        }
+    }
+
+    private void merge(NodeId alias, ClusterNode server) {
+        aliases.remove(server.id());
+        aliases.put(alias, server.id());
+        if (!remembered.containsKey(server.id())) {
+            rememberPeer(server);
+        }
+        // it has answered by its other name, so it stays when its last replica leaves it
+        if (remembered.containsKey(alias) && !hearsay.contains(alias)) {
+            hearsay.remove(server.id());
         }
     }
 

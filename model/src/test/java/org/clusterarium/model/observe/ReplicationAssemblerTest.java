@@ -146,4 +146,18 @@ class ReplicationAssemblerTest {
                 .extracting(ClusterNode::address)
                 .containsExactly(MASTER);
     }
+
+    @Test
+    void aDeadMasterThatOnlyItsHostNameStillLeadsToIsNotForgotten() {
+        ReplicationAssembler polls = new ReplicationAssembler(names -> Map.of("db1", List.of(MASTER.host())));
+        polls.assembleWithout(List.of(answer(MASTER, FOLLOWED), answer(REPLICA, FOLLOWING)), List.of());
+        polls.assembleWithout(
+                List.of(answer(REPLICA, "run_id:b role:slave master_host:db1 master_port:6379")), List.of());
+
+        assertThat(polls.assembleWithout(List.of(answer(REPLICA, "run_id:b role:master")), List.of())
+                        .getFirst()
+                        .view()
+                        .masters())
+                .hasSize(2);
+    }
 }
