@@ -164,7 +164,12 @@ public final class PlanWords {
 
     /** What could go wrong, in one sentence without a full stop. */
     public String risk(Risk risk) {
-        Object[] arguments = switch (risk) {
+        return texts.get("risk." + WireNames.of(risk) + riskVariant(risk), argumentsOf(risk));
+    }
+
+    private Object[] argumentsOf(Risk risk) {
+        // One table, because the compiler then checks that each risk has its arguments.
+        return switch (risk) {
             case Risk.Placement(var finding) -> new Object[] {findings.what(finding)};
             case Risk.DuringMaintenance(var host, var away, var found) ->
                 of(
@@ -223,7 +228,6 @@ public final class PlanWords {
             case Risk.Irreversible(var step) -> new Object[] {step(step)};
             case Risk.FullSync(var replica, var master, var bytes) -> of(replica, master, quantities.bytes(bytes));
         };
-        return texts.get("risk." + WireNames.of(risk) + riskVariant(risk), arguments);
     }
 
     private static String riskVariant(Risk risk) {
