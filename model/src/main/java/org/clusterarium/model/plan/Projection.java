@@ -15,7 +15,6 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 
 /** The topology as it will be after a plan, or after some of its steps, if all goes well. */
@@ -24,11 +23,13 @@ public final class Projection {
 
     private final Map<NodeId, ClusterNode> nodes = new TreeMap<>();
     private final Plan plan;
+    private final ClusterTopology initial;
     private final boolean hasBus;
 
     private Projection(ClusterTopology topology, Plan plan) {
         topology.nodes().forEach(node -> nodes.put(node.id(), node));
         this.plan = plan;
+        initial = topology;
         hasBus = topology.has(Capability.BUS);
         if (plan.kind() == PlanKind.CREATE) {
             // the nodes of a new cluster get their slots before they meet
@@ -123,10 +124,9 @@ public final class Projection {
     void failOver(NodeId replica, NodeId master, FailoverMode mode) {
         if (mode == FailoverMode.TAKEOVER && !hasBus) {
             change(master, node -> node.withFlags(EnumSet.of(NodeFlag.MASTER, NodeFlag.FAIL)));
-            new ClusterTopology(Shape.REPLICATION, List.copyOf(nodes.values()))
-                    .heirsOf(master).stream()
-                            .filter(ClusterNode::isUsable)
-                            .forEach(heir -> change(heir.id(), node -> node.asReplicaOf(master)));
+            initial.with(List.copyOf(nodes.values())).heirsOf(master).stream()
+                    .filter(ClusterNode::isUsable)
+                    .forEach(heir -> change(heir.id(), node -> node.asReplicaOf(master)));
         }
         // no Sentinel and no bus tells a dead replica of its new master
         List<ClusterNode> untold = nodes.values().stream()
