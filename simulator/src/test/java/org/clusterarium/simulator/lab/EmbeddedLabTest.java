@@ -133,10 +133,12 @@ class EmbeddedLabTest {
         try (EmbeddedLab lab = EmbeddedLab.start(OPTIONS)) {
             NodeId node = lab.nodes().getFirst().id();
             lab.inject(new Fault.PauseNode(node)).toCompletableFuture().get(60, TimeUnit.SECONDS);
+            // the node's thread pauses only after the reads that it has begun
             await(
-                    "a message in flight",
+                    "a message that waits",
                     () -> trafficTo(lab, node)
-                            .anyMatch(message -> message.receivedMicros().isEmpty()));
+                            .anyMatch(message -> message.receivedMicros().isEmpty()
+                                    && lab.nowMicros() - message.timeMicros() > 500_000));
             lab.inject(new Fault.KillNode(node)).toCompletableFuture().get(60, TimeUnit.SECONDS);
             assertThat(trafficTo(lab, node)).anyMatch(TraceEvent.BusTraffic::lost);
         }
