@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.RivalOwners;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -334,11 +336,27 @@ final class ServerActors {
             // servers that only follow each other can be up to date, but take no write
             return words.phrase(Token.DANGER, Refusal.READ_ONLY.key() + ".note");
         }
+        if (isNamedAsMaster(node)) {
+            return words.phrase(Token.DANGER, "note.namedMaster");
+        }
         if (isCutFromMaster(node)) {
             // the replica reports its link as up until repl-timeout has passed
             return words.phrase(Token.WARN, "note.cutFromMaster");
         }
         return status(node).map(this::replicationLinkNote).orElse(Phrase.NONE);
+    }
+
+    /** Whether a Sentinel sends clients to this server in an outage. During a planned failover, that is so for a moment without one. */
+    private boolean isNamedAsMaster(ClusterNode node) {
+        return moment.findings().stream()
+                        .anyMatch(
+                                finding -> finding instanceof SentinelFinding && finding.state() == HealthState.OUTAGE)
+                && snapshot.sentinels().all().stream()
+                        .flatMap(sentinel -> sentinel.masters().stream())
+                        .anyMatch(master -> master.instance()
+                                .address()
+                                .hostAndPort()
+                                .equals(node.address().hostAndPort()));
     }
 
     private boolean isCutFromMaster(ClusterNode node) {

@@ -8,17 +8,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.scene.Figure;
+import org.clusterarium.views.scene.Focus;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.MessageKind;
+import org.clusterarium.views.scene.Moment;
 import org.clusterarium.views.scene.Motion;
 import org.clusterarium.views.scene.Particle;
 import org.clusterarium.views.scene.SentinelMessages;
@@ -126,6 +133,37 @@ class SentinelSceneTest {
                         message.kind() == MessageKind.IS_DOWN && message.to().equals(alone))
                 .anyMatch(message -> message.fadeOut() > 0)
                 .allMatch(message -> message.progress() < 0.6);
+    }
+
+    @Test
+    void aReplicaThatSentinelsNameAsMasterDoesNotLookWell() {
+        lab.runFor(3 * SECOND);
+        ClusterNode master = lab.latest().topology().masters().getFirst();
+        ClusterNode other = lab.latest().topology().replicasOf(master.id()).getFirst();
+        DeploymentSnapshot swapped = lab.latest()
+                .with(lab.latest()
+                        .topology()
+                        .with(List.of(master.asReplicaOf(other.id()), other.asMaster(master.slots()))));
+        Moment shown = new Moment(
+                swapped,
+                lab.nowMicros(),
+                List.of(),
+                LastingFaults.NONE,
+                moment.shards(),
+                Set.of(),
+                List.of(),
+                true,
+                List.of(new SentinelFinding.MasterIsReplica("mymaster", master.id(), other.id())),
+                OptionalLong.empty(),
+                List.of(),
+                Optional.empty());
+
+        assertThat(new LiveScene(shown, Focus.NONE, SCREEN)
+                        .actor(master.id())
+                        .orElseThrow()
+                        .note()
+                        .text())
+                .isEqualTo("named as master, refuses writes");
     }
 
     private void read(long now) {
