@@ -122,19 +122,18 @@ public final class Projection {
 
     /** Outside a cluster, a master that is replaced without its help does not follow its successor. */
     void failOver(NodeId replica, NodeId master, FailoverMode mode) {
-        if (mode == FailoverMode.TAKEOVER && !hasBus) {
-            change(master, node -> node.withFlags(EnumSet.of(NodeFlag.MASTER, NodeFlag.FAIL)));
-            initial.with(List.copyOf(nodes.values())).heirsOf(master).stream()
-                    .filter(ClusterNode::isUsable)
-                    .forEach(heir -> change(heir.id(), node -> node.asReplicaOf(master)));
+        if (mode != FailoverMode.TAKEOVER || hasBus) {
+            failOver(replica, master);
+            return;
         }
+        change(master, node -> node.withFlags(EnumSet.of(NodeFlag.MASTER, NodeFlag.FAIL)));
+        initial.with(List.copyOf(nodes.values())).heirsOf(master).stream()
+                .filter(ClusterNode::isUsable)
+                .forEach(heir -> change(heir.id(), node -> node.asReplicaOf(master)));
         // no Sentinel and no bus tells a dead replica of its new master
         List<ClusterNode> untold = nodes.values().stream()
-                .filter(node -> mode == FailoverMode.TAKEOVER
-                        && !hasBus
-                        && node.isReplica()
-                        && !node.isUsable()
-                        && !node.id().equals(replica))
+                .filter(node ->
+                        node.isReplica() && !node.isUsable() && !node.id().equals(replica))
                 .toList();
         failOver(replica, master);
         untold.forEach(node -> nodes.put(node.id(), node));
