@@ -178,6 +178,19 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .findFirst();
     }
 
+    /** The masters that the leading Sentinels name, and those that other Sentinels name for the same servers. Leaves out strangers that are watched under the same name. */
+    public List<NodeAddress> namedMasters() {
+        return masterNames().stream()
+                .flatMap(name -> leading(name).stream())
+                .map(Opinion::master)
+                .flatMap(leading -> opinions(leading.name()).stream()
+                        .map(Opinion::master)
+                        .filter(one -> one.servers().stream().anyMatch(leading::has)))
+                .map(one -> one.instance().address().withoutBus())
+                .distinct()
+                .toList();
+    }
+
     /** The addresses of the monitored servers, masters first. */
     public List<NodeAddress> servers() {
         List<NodeAddress> servers = new ArrayList<>();

@@ -20,6 +20,7 @@ final class ForgottenMembers {
 
         sentinels.servers().forEach(server -> members.add(server.withoutBus()));
         everListed.addAll(members);
+        everListed.addAll(sentinels.namedMasters());
         answers.forEach(answer ->
                 answer.view().nodes().forEach(node -> members.add(node.address().withoutBus())));
         if (!sentinels.answering().isEmpty() && !sentinels.servers().isEmpty()) {

@@ -28,6 +28,7 @@ final class RemoteAssembler {
     private final ReplicationAssembler replication = new ReplicationAssembler(new HostResolver()::resolve);
     private final ProviderReplicas providerReplicas;
     private final ForgottenMembers forgotten = new ForgottenMembers();
+    private final FormerMasters formerMasters = new FormerMasters();
     private final RemovedServers removed = new RemovedServers();
     /** Replicas that answer, but that their master does not list. */
     private final Set<NodeAddress> unlisted = ConcurrentHashMap.newKeySet();
@@ -69,7 +70,14 @@ final class RemoteAssembler {
         unlisted.addAll(replicas);
     }
 
-    /** Returns the servers to poll: the seeds that are not Sentinels, unlisted replicas, and the servers that the Sentinels report. */
+    /** Returns the addresses to poll: the {@link #servers}, and former masters, which become members again when they answer. */
+    List<NodeAddress> toPoll(SentinelReports sentinels) {
+        Stream<NodeAddress> masters =
+                formerMasters.update(sentinels).stream().map(known::reachable).filter(master -> !removed.isAt(master));
+        return Stream.concat(servers(sentinels).stream(), masters).distinct().toList();
+    }
+
+    /** Returns the servers that should answer: the seeds that are not Sentinels, unlisted replicas, and the servers that the Sentinels report. */
     List<NodeAddress> servers(SentinelReports sentinels) {
         Set<NodeAddress> servers = new LinkedHashSet<>(seeds);
         servers.addAll(unlisted);

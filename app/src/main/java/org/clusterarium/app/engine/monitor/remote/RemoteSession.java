@@ -127,7 +127,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                 new ClusterSession.Identity(settings.name(), DeploymentKind.REMOTE, Optional.empty(), timeline),
                 gateway.forPolling(),
                 new PollPlan(
-                        () -> assembler.servers(watch.latest()),
+                        () -> assembler.toPoll(watch.latest()),
                         PollRhythm.REMOTE,
                         (id, announced) -> assembler.known().reachable(id, announced),
                         assembler::announced,
