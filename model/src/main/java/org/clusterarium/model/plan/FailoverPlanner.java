@@ -26,14 +26,20 @@ public final class FailoverPlanner {
                     .map(replica -> new RefusedException(PlanObstacle.FOLLOWS_A_REPLICA, replica, master.id()))
                     .orElseGet(() -> new RefusedException(PlanObstacle.NOT_A_MASTER, master.id()));
         }
+        Optional<SentinelFailover> watched = SentinelFailover.of(picture, master);
+        if (watched.isPresent() && picture.isDown(master)) {
+            request.replica()
+                    .map(id -> chosen(picture, master, id))
+                    .or(() -> mostAdvanced(picture, master, candidate -> true))
+                    .ifPresent(heir -> watched.get().requireKnown(heir.id()));
+        }
         ClusterNode replica = request.replica()
                 .map(id -> chosen(picture, master, id))
                 .or(() -> best(picture, master, candidate -> true))
                 .orElseThrow(() -> new RefusedException(PlanObstacle.NO_HEIR, master.id()));
         PlanBuilder plan = PlanBuilder.of(PlanKind.FAILOVER, picture);
         FailoverMode mode = mode(picture, master, request.allowTakeover());
-        Optional<SentinelFailover> watched = SentinelFailover.of(picture, master);
-        watched.filter(any -> picture.isDown(master)).ifPresent(sentinels -> sentinels.requireKnown(replica.id()));
+
         List<PlanStep> steps = watched.isPresent() && request.replica().isEmpty()
                 ? watched.get().promoteAny(replica.id(), mode)
                 : promote(picture, replica.id(), master, mode);
@@ -62,6 +68,11 @@ public final class FailoverPlanner {
         if (watched.isPresent()) {
             return watched.get().successor(picture, filter);
         }
+        return mostAdvanced(picture, master, filter);
+    }
+
+    private static Optional<ClusterNode> mostAdvanced(
+            ClusterPicture picture, ClusterNode master, Predicate<ClusterNode> filter) {
         return picture.topology().heirsOf(master.id()).stream()
                 .filter(replica -> isReachable(picture, replica))
                 .filter(replica ->

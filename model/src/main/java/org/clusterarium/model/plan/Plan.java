@@ -154,6 +154,15 @@ public record Plan(
                 .toList();
     }
 
+    /** The master that Sentinels will monitor instead of another server; empty for other plans. */
+    public Optional<NodeId> repointedMaster() {
+        boolean replaces = kind == PlanKind.SENTINEL && steps.stream().anyMatch(SentinelStep.Remove.class::isInstance);
+        return steps.stream()
+                .filter(step -> replaces && step instanceof SentinelStep.Monitor)
+                .map(step -> AddressId.of(((SentinelStep.Monitor) step).master()))
+                .findFirst();
+    }
+
     /** The servers outside a cluster that leave the deployment by this plan. */
     public List<NodeAddress> leavingServers() {
         return steps.stream()

@@ -134,7 +134,7 @@ public enum PlanObstacle {
             "{0} already belongs to a cluster. Remove it there first. If that cluster no longer exists, send CLUSTER RESET to {0}"),
     SEVERAL_CLUSTERS("These nodes belong to different clusters: {0}. Name nodes of one cluster only"),
     HAS_SLOTS("{0} is not empty, because it owns slots. CLUSTER RESET removes them"),
-    NOT_EMPTY("{0} is not empty. It has {1} keys, and only an empty server can join"),
+    NOT_EMPTY("{0} is not empty (keys: {1}). Only an empty server can join"),
 
     // how a cluster differs from the one that a plan was made for
     OTHER_CLUSTER("none of the nodes is known, so this is another cluster"),
@@ -264,6 +264,8 @@ public enum PlanObstacle {
             "{0} and {1} are two names for the same servers. After a failover under one name, Sentinels start another failover under the other name, and writes are lost. Remove one of the names (sentinel remove)"),
     LISTED_TWICE(
             "The Sentinels list one server twice, as {0} and {1}. A failover could make it its own replica. Reset the Sentinels first (sentinel reset)"),
+    SENTINELS_FAIL_OVER("The Sentinels are failing {0} over. Wait until that has ended"),
+    SENTINEL_USES_IP("Sentinel {0} may refuse the host name {1}. Connect to that server by its IP address"),
     NO_RESET_NOW(
             "{0} is down or failing over. If you reset the Sentinels now, they would stop the failover. Wait until it is over"),
     SERVER_FORGOTTEN(

@@ -45,7 +45,10 @@ public record PlanStaleness(List<Difference> differences) {
         if (plan.kind() != PlanKind.CREATE) {
             compare(plan, now, differences);
         }
-        Stream.of(Premises.violations(plan, now, answers), Premises.slotsOpenedSince(plan, now, answers))
+        Stream.of(
+                        Premises.violations(plan, now, answers),
+                        Premises.slotsOpenedSince(plan, now, answers),
+                        Premises.newMasterLost(plan, now, answers))
                 .flatMap(List::stream)
                 .forEach(reason -> differences.add(new Difference(true, reason)));
         ClusterTopology projected = now;

@@ -87,6 +87,19 @@ public final class Premises {
         return reasons;
     }
 
+    /** Why Sentinels must no longer be pointed at the master of a plan: it is silent, or a replica. Empty for other plans. */
+    static List<Reason> newMasterLost(Plan plan, ClusterTopology now, Predicate<NodeId> answers) {
+        return plan.repointedMaster().stream()
+                .flatMap(master -> !answers.test(master)
+                        ? Stream.of(Reason.of(PlanObstacle.UNREACHABLE, master))
+                        : now
+                                .node(master)
+                                .filter(ClusterNode::isReplica)
+                                .map(replica -> Reason.of(PlanObstacle.ROLE_CHANGED, master))
+                                .stream())
+                .toList();
+    }
+
     /** Why a repair no longer closes its slots on all masters: one has opened them since. Empty for other plans. */
     static List<Reason> slotsOpenedSince(Plan plan, ClusterTopology now, Predicate<NodeId> answers) {
         if (plan.kind() != PlanKind.FIX) {

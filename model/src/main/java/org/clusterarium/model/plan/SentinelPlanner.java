@@ -13,6 +13,7 @@ import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
@@ -27,7 +28,10 @@ public final class SentinelPlanner {
     private static final MonitorSettings FIRST_SETTINGS = new MonitorSettings(2, 5_000, 10_000, 1);
 
     private static final String PASSWORD = "auth-pass";
-    private static final String QUORUM = "quorum";
+    static final String QUORUM = "quorum";
+
+    /** The failover states in which no replica has an order yet. Sentinels that can promote none go through them again and again. */
+    private static final List<String> NOT_PROMOTING = List.of("", "wait_start", "select_slave");
 
     private final SentinelReports reports;
     private final PlanBuilder plan;
@@ -121,22 +125,15 @@ public final class SentinelPlanner {
 
     private static Plan addFirst(ClusterPicture picture, NodeAddress sentinel) {
         PlanBuilder plan = PlanBuilder.of(PlanKind.ADD_NODE, picture);
-        watch(plan, FIRST_NAME, onlyMaster(picture), FIRST_SETTINGS, sentinel);
+        SentinelStep.Monitor.with(FIRST_SETTINGS, FIRST_NAME, onlyMaster(picture), sentinel)
+                .forEach(plan::add);
         return plan.build();
     }
 
     private void watch(MasterReport master, NodeAddress sentinel) {
-        watch(plan, master.name(), master.instance().address(), master.settings(), sentinel);
-    }
-
-    private static void watch(
-            PlanBuilder plan, String name, NodeAddress master, MonitorSettings settings, NodeAddress sentinel) {
-        plan.add(new SentinelStep.Monitor(name, master.withoutBus(), settings.quorum(), sentinel));
-        settings.byOption().forEach((option, value) -> {
-            if (!option.equals(QUORUM)) {
-                plan.add(new SentinelStep.Set(name, option, value, value, sentinel));
-            }
-        });
+        SentinelStep.Monitor.with(
+                        master.settings(), master.name(), master.instance().address(), sentinel)
+                .forEach(plan::add);
     }
 
     /**
@@ -161,13 +158,12 @@ public final class SentinelPlanner {
             List<SentinelReports.Opinion> others = planner.opinions(master.name()).stream()
                     .filter(one -> !one.sentinel().address().equals(leaving.address()))
                     .toList();
-            int quorum = master.settings().quorum();
+
             if (others.isEmpty()) {
                 throw new RefusedException(PlanObstacle.LAST_SENTINEL, master.name());
             }
             others.forEach(other -> planner.limitQuorum(other, others.size()));
-            planner.plan.add(
-                    new SentinelStep.Remove(master.name(), master.instance().address(), quorum, leaving.address()));
+            planner.plan.add(SentinelStep.Remove.of(master, leaving.address()));
             resets(master.name(), others, any -> true).forEach(planner.plan::add);
         }
         return planner.plan.build();
@@ -254,6 +250,47 @@ public final class SentinelPlanner {
     }
 
     /**
+     * Plans that the Sentinels that name another server monitor this master instead. Each keeps its quorum and its times. No server changes its role.
+     *
+     * @throws RefusedException if the server is no master, is down, or is watched under another name. Also during a failover, and if a Sentinel may refuse its host name
+     */
+    public static Plan repoint(ClusterPicture picture, String name, NodeId master) {
+        SentinelPlanner planner = new SentinelPlanner(picture);
+        NodeAddress address = picture.usableMaster(master).address();
+        SentinelFailover.requireOneName(planner.reports, name, address);
+        if (planner.opinions(name).stream()
+                .anyMatch(one -> !NOT_PROMOTING.contains(one.master().failoverState()))) {
+            throw new RefusedException(PlanObstacle.SENTINELS_FAIL_OVER, name);
+        }
+        List<SentinelReports.Opinion> others = planner.opinions(name).stream()
+                .filter(one -> !AddressId.of(one.master().instance().address()).equals(master))
+                .toList();
+        others.forEach(one -> requireTakesHost(one, address));
+        // All must forget first. MONITOR starts at epoch 0, so one hello with a later epoch would bring the old address
+        // back.
+        others.forEach(one -> planner.plan.add(
+                SentinelStep.Remove.of(one.master(), one.sentinel().address())));
+        for (SentinelReports.Opinion one : others) {
+            SentinelStep.Monitor.with(
+                            one.master().settings(),
+                            name,
+                            address,
+                            one.sentinel().address())
+                    .forEach(planner.plan::add);
+        }
+        return planner.plan.build();
+    }
+
+    /** A Sentinel that refused the host name after REMOVE would watch nothing. */
+    private static void requireTakesHost(SentinelReports.Opinion one, NodeAddress master) {
+        if (!IpText.isAddress(master.host())
+                && one.master().servers().stream().map(NodeAddress::host).allMatch(IpText::isAddress)) {
+            throw new RefusedException(
+                    PlanObstacle.SENTINEL_USES_IP, one.sentinel().address().hostAndPort(), master.host());
+        }
+    }
+
+    /**
      * Plans that all Sentinels stop monitoring the master.
      *
      * @throws RefusedException if none monitors it
@@ -261,12 +298,7 @@ public final class SentinelPlanner {
     public static Plan remove(ClusterPicture picture, String name) {
         SentinelPlanner planner = new SentinelPlanner(picture);
         for (SentinelReports.Opinion one : planner.opinions(name)) {
-            MasterReport master = one.master();
-            planner.plan.add(new SentinelStep.Remove(
-                    name,
-                    master.instance().address(),
-                    master.settings().quorum(),
-                    one.sentinel().address()));
+            planner.plan.add(SentinelStep.Remove.of(one.master(), one.sentinel().address()));
         }
         return planner.plan.build();
     }

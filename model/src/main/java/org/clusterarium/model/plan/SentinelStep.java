@@ -1,7 +1,11 @@
 package org.clusterarium.model.plan;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.model.text.WireName;
+import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
@@ -97,20 +101,48 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
     /** SENTINEL MONITOR: a Sentinel watches a master from now on. */
     @WireName("SentinelMonitor")
     record Monitor(String name, NodeAddress master, int quorum, NodeAddress sentinel) implements SentinelStep {
+        /** Returns this step, followed by those that set the other options. */
+        static List<PlanStep> with(MonitorSettings settings, String name, NodeAddress master, NodeAddress sentinel) {
+            List<PlanStep> steps = new ArrayList<>();
+            steps.add(new Monitor(name, master.withoutBus(), settings.quorum(), sentinel));
+            settings.byOption().forEach((option, value) -> {
+                if (!option.equals(SentinelPlanner.QUORUM)) {
+                    steps.add(new Set(name, option, value, value, sentinel));
+                }
+            });
+            return steps;
+        }
+
         @Override
         public StepRule rule() {
             return StepRule.reversible(
-                    Projection::noChange, undo -> undo.add(new Remove(name, master, quorum, sentinel)));
+                    Projection::noChange,
+                    undo -> undo.add(new Remove(name, master, quorum, sentinel, Optional.empty())));
         }
     }
 
-    /** SENTINEL REMOVE: a Sentinel stops monitoring a master and forgets its settings. */
+    /**
+     * SENTINEL REMOVE: a Sentinel stops monitoring a master and forgets its settings.
+     *
+     * @param settings that an undo restores; if empty, it restores only the quorum
+     */
     @WireName("SentinelRemove")
-    record Remove(String name, NodeAddress master, int quorum, NodeAddress sentinel) implements SentinelStep {
+    record Remove(String name, NodeAddress master, int quorum, NodeAddress sentinel, Optional<MonitorSettings> settings)
+            implements SentinelStep {
+        static Remove of(MasterReport watched, NodeAddress sentinel) {
+            return new Remove(
+                    watched.name(),
+                    watched.instance().address(),
+                    watched.settings().quorum(),
+                    sentinel,
+                    Optional.of(watched.settings()));
+        }
+
         @Override
         public StepRule rule() {
-            return StepRule.reversible(
-                    Projection::noChange, undo -> undo.add(new Monitor(name, master, quorum, sentinel)));
+            List<PlanStep> back = settings.map(known -> Monitor.with(known, name, master, sentinel))
+                    .orElseGet(() -> List.of(new Monitor(name, master, quorum, sentinel)));
+            return StepRule.reversible(Projection::noChange, undo -> back.forEach(undo::add));
         }
     }
 

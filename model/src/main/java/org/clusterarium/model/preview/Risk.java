@@ -337,4 +337,23 @@ public sealed interface Risk {
     @WireName("SentinelLacksPassword")
     @Rated(Level.MEDIUM)
     record SentinelLacksPassword(NodeId master, String name) implements Risk {}
+
+    /**
+     * A Sentinel that does not answer misses the new master. When it returns, it can make that one a replica.
+     *
+     * @param sentinel its address
+     */
+    @WireName("SentinelKeepsMaster")
+    @Rated(Level.HIGH)
+    record SentinelKeepsMaster(String sentinel, NodeId master) implements Risk {}
+
+    /** Sentinels send their clients from a running master to another one, which may lack its writes. */
+    @WireName("MasterLeftBehind")
+    @Rated(Level.HIGH)
+    record MasterLeftBehind(NodeId old, NodeId master, long oldKeys, long keys) implements Risk {}
+
+    /** Sentinels lose the login, the scripts and the epoch of this name. Without the epoch, they cannot correct a Sentinel that none of them lists now. */
+    @WireName("SentinelsStartAnew")
+    @Rated(Level.MEDIUM)
+    record SentinelsStartAnew(NodeId master, String name) implements Risk {}
 }

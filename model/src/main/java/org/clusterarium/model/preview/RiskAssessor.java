@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.PlacementFinding;
-import org.clusterarium.model.check.SentinelCheck;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.NodeInfo;
@@ -31,11 +30,9 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.plan.UndoPlanner;
-import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotLoad;
@@ -250,9 +247,11 @@ final class RiskAssessor {
                 assessSuccessor(failover.master(), failover.replica());
                 assessHandover(failover.master(), failover.replica(), failover.mode());
             }
-            case SentinelStep.Monitor monitor -> assess(monitor);
-            case SentinelStep.Reset reset -> assess(reset);
-            case SentinelStep.Remove remove when plan.kind() == PlanKind.REMOVE_NODE -> assess(remove);
+            case SentinelStep other ->
+                new SentinelRisks(plan, picture)
+                        .of(other).stream()
+                                .filter(risk -> !risks.contains(risk))
+                                .forEach(risks::add);
             case PlanStep.Configure set
             when plan.kind() == PlanKind.CONFIGURE ->
                 recordCheck(RiskCheck.SETTINGS, SettingRisks.examines(set, plan, picture));
@@ -405,45 +404,6 @@ final class RiskAssessor {
         Stream.concat(Stream.of(old), picture.topology().heirsOf(old).stream().map(ClusterNode::id))
                 .filter(node -> !node.equals(successor))
                 .forEach(node -> assessVersions(node, successor));
-    }
-
-    private void assess(SentinelStep.Monitor monitor) {
-        NodeId master = AddressId.of(monitor.master());
-        Risk risk = new Risk.SentinelLacksPassword(master, monitor.name());
-        if (picture.factsOf(master).logins().needsPassword() && !risks.contains(risk)) {
-            risks.add(risk);
-        }
-    }
-
-    private void assess(SentinelStep.Remove remove) {
-        SentinelCheck.tooFewWithout(picture.watching().reports(), remove.name(), remove.sentinel())
-                .map(Risk.Placement::new)
-                .ifPresent(risks::add);
-    }
-
-    private void assess(SentinelStep.Reset reset) {
-        // ask all Sentinels: one that was added after a failover has never known the old master
-        picture.watching().reports().opinions(reset.name()).stream()
-                .map(SentinelReports.Opinion::master)
-                .flatMap(master -> Stream.concat(forgottenServers(master), forgottenSentinels(master)))
-                .distinct()
-                .filter(risk -> !risks.contains(risk))
-                .forEach(risks::add);
-    }
-
-    private static Stream<Risk> forgottenServers(MasterReport master) {
-        return master.replicas().stream()
-                .filter(replica -> replica.mayReturnAsMaster(master.instance().address()))
-                .map(replica ->
-                        new Risk.ServerForgotten(replica.instance().address().hostAndPort(), master.name()));
-    }
-
-    /** Empty unless the plan removes a node. Other plans reset the Sentinels in order to forget the dead. */
-    private Stream<Risk> forgottenSentinels(MasterReport master) {
-        return master.sentinels().stream()
-                .filter(peer -> plan.kind() == PlanKind.REMOVE_NODE && peer.isLost())
-                .filter(peer -> !picture.watching().reports().answering().contains(peer.address()))
-                .map(peer -> new Risk.SentinelForgotten(peer.address().hostAndPort(), master.name()));
     }
 
     private void assessVersions(NodeId node, NodeId master) {

@@ -19,7 +19,7 @@ public sealed interface FindingAction {
         return "";
     }
 
-    /** The action of a second button, for what this one leaves undone; empty if there is none. */
+    /** The action of a second button, for another choice or for what this one leaves undone; empty if there is none. */
     default Optional<FindingAction> alternative() {
         return Optional.empty();
     }
@@ -91,7 +91,14 @@ public sealed interface FindingAction {
     }
 
     /** Stages a plan for the Sentinels. */
-    record Staged(Function<ClusterPicture, Plan> planner, String key, String subject) implements FindingAction {}
+    record Staged(
+            Function<ClusterPicture, Plan> planner, String key, String subject, Optional<FindingAction> alternative)
+            implements FindingAction {
+        /** Creates the action without a second button. */
+        public Staged(Function<ClusterPicture, Plan> planner, String key, String subject) {
+            this(planner, key, subject, Optional.empty());
+        }
+    }
 
     /** Stages the repair of a cluster, with one of the risky options that <i>Plan a fix</i> leaves out. */
     record Fix(FixOption option, String key) implements FindingAction {

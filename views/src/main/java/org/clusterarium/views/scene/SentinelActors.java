@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.InstanceReport.DownState;
@@ -202,11 +203,23 @@ final class SentinelActors {
         }
         return sentinel.masters().size() == 1
                 ? words.phrase(
-                        Token.MUTED, "note.names", nameOf(sentinel.masters().getFirst()))
+                        isDisputed(sentinel.masters().getFirst().name()) ? Token.DANGER : Token.MUTED,
+                        "note.names",
+                        nameOf(sentinel.masters().getFirst()))
                 : words.phrase(
                         sentinel.masters().isEmpty() ? Token.WARN : Token.MUTED,
                         "note.watches",
                         sentinel.masters().size());
+    }
+
+    /** Whether Sentinels send the clients of this name to different servers, or to a replica. */
+    private boolean isDisputed(String name) {
+        return moment.findings().stream().anyMatch(finding -> switch (finding) {
+            case SentinelFinding.Disagree it -> it.master().equals(name);
+            case SentinelFinding.NameUsedTwice it -> it.master().equals(name);
+            case SentinelFinding.MasterIsReplica it -> it.master().equals(name);
+            default -> false;
+        });
     }
 
     private String nameOf(MasterReport master) {

@@ -14,7 +14,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
-import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.Plan;
@@ -69,6 +69,9 @@ class ResetSentinelsTest {
             session.switchMode(ConnectionMode.OPERATE, "");
             Operations operations = session.operations().orElseThrow();
             assertThatThrownBy(() -> failover(session, master, replica)).hasMessageContaining("Stop all Sentinels");
+            assertThatThrownBy(() -> FailoverPlanner.plan(
+                            picture(session), new FailoverRequest(master, Optional.empty(), false)))
+                    .hasMessageContaining("Stop all Sentinels");
 
             group.sentinels().forEach(RedisProcess::kill);
             Await.until(
@@ -95,11 +98,15 @@ class ResetSentinelsTest {
     }
 
     private static Plan failover(RemoteSession session, NodeId master, NodeId replica) {
-        ClusterSurvey survey = session.inspection()
+        return FailoverPlanner.plan(picture(session), new FailoverRequest(master, Optional.of(replica), false));
+    }
+
+    private static ClusterPicture picture(RemoteSession session) {
+        return session.inspection()
                 .orElseThrow()
                 .survey(Set.of())
                 .toCompletableFuture()
-                .join();
-        return FailoverPlanner.plan(survey.picture(), new FailoverRequest(master, Optional.of(replica), false));
+                .join()
+                .picture();
     }
 }

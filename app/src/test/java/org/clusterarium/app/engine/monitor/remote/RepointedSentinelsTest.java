@@ -1,0 +1,98 @@
+package org.clusterarium.app.engine.monitor.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.clusterarium.model.check.StatusLight;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.ReplicatePlanner;
+import org.clusterarium.model.plan.SentinelPlanner;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Masters that have changed without a failover of their Sentinels. */
+@Tag("slow")
+class RepointedSentinelsTest {
+    private static final String NAME = TestDeployment.MASTER_NAME;
+
+    @TempDir
+    private Path journals;
+
+    @Test
+    void sentinelsAdoptAMasterThatWasPromotedByHandAndTheOldOneIsSeenWhenItReturns() {
+        try (TestDeployment group =
+                        TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 3);
+                RemoteSession session = open(group.sentinels().getFirst(), journals)) {
+            NodeId old = AddressId.of(group.server(0).address());
+            NodeId promoted = AddressId.of(group.server(1).address());
+            Await.until(
+                    "all answer",
+                    () -> session.latest().answers(old)
+                            && session.latest().answers(promoted)
+                            && session.latest().sentinels().answering().size() == 3);
+            group.sentinels().forEach(one -> one.send("SENTINEL", "SET", NAME, "down-after-milliseconds", "70000"));
+            Await.until(
+                    "the new time is read",
+                    () -> session.latest().sentinels().opinions(NAME).stream()
+                            .allMatch(one -> one.master().settings().downAfterMillis() == 70_000));
+            group.server(0).kill();
+            group.server(1).send("REPLICAOF", "NO", "ONE");
+            session.switchMode(ConnectionMode.OPERATE, "");
+
+            run(session, picture -> SentinelPlanner.repoint(picture, NAME, promoted));
+
+            assertThat(group.sentinels()).allSatisfy(one -> {
+                var master = one.send("SENTINEL", "MASTER", NAME).fields();
+                assertThat(master.get("port").text())
+                        .contains(Integer.toString(group.server(1).address().port()));
+                assertThat(master.get("down-after-milliseconds").text()).contains("70000");
+            });
+            Await.until(
+                    "the old master is no member",
+                    () -> session.latest().topology().node(old).isEmpty()
+                            && session.troubles().isEmpty());
+
+            group.server(0).startAgain();
+
+            Await.until(
+                    "the split brain is seen",
+                    () -> session.latest().answers(old) && StatusLight.isSplit(session.latest()));
+            run(session, picture -> ReplicatePlanner.plan(picture, old, Optional.of(promoted)));
+            assertThat(group.server(0).ask("INFO", "replication")).contains("master_link_status:up");
+        }
+    }
+
+    private static void run(RemoteSession session, Function<ClusterPicture, Plan> planner) {
+        ClusterSurvey survey = session.inspection()
+                .orElseThrow()
+                .survey(Set.of())
+                .toCompletableFuture()
+                .join();
+        Operations operations = session.operations().orElseThrow();
+        operations
+                .start(planner.apply(survey.picture()), OperationPace.FULL)
+                .toCompletableFuture()
+                .join();
+        Await.until(
+                "the plan has ended",
+                () -> Set.of(OperationPhase.DONE, OperationPhase.FAILED)
+                        .contains(operations.current().orElseThrow().state().phase()));
+        assertThat(operations.current().orElseThrow().state().phase()).isEqualTo(OperationPhase.DONE);
+    }
+}
