@@ -4,6 +4,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
@@ -26,8 +27,10 @@ public final class EachKind {
         RecordComponent[] parts = record.getRecordComponents();
         Object[] values = new Object[parts.length];
         for (int i = 0; i < parts.length; i++) {
-            boolean isList = parts[i].getType() == List.class;
-            values[i] = isList ? List.of(value(element(parts[i]), i)) : value(parts[i].getType(), i);
+            Class<?> type = parts[i].getType();
+            values[i] = type == List.class
+                    ? List.of(value(element(parts[i]), i))
+                    : type == Optional.class ? Optional.of(value(element(parts[i]), i)) : value(type, i);
         }
         try {
             return record.getConstructor(

@@ -52,6 +52,15 @@ class PlanFileTest {
     }
 
     @Test
+    void anEarlierRemovalAtASentinelIsReadWithoutSettings() throws IOException {
+        String earlier = text(everyStep()).replace(" 1 7 12 12 7\n", "\n");
+
+        assertThat(read(earlier).steps())
+                .anyMatch(step -> step instanceof SentinelStep.Remove remove
+                        && remove.settings().isEmpty());
+    }
+
+    @Test
     void everyTextThatIsCutOffIsRefused() throws IOException {
         String text = text(everyStep());
         for (int length = 0; length < text.length(); length++) {
