@@ -180,8 +180,7 @@ class CommandLineTest {
                 .as(err.toString())
                 .isZero();
         assertThat(out.toString())
-                .containsSubsequence(
-                        "host01 killed", "does not answer (SDOWN)", "voted for", "Not chosen", "is complete");
+                .containsSubsequence("host01 killed", "seems down (SDOWN)", "voted for", "Not chosen", "is complete");
     }
 
     @Test

@@ -303,7 +303,7 @@ public final class MembershipCheck {
                 master,
                 canElect ? withData(replicas, observation) : List.of(),
                 maxLinkDownSeconds(replicas, observation),
-                canElect ? expectedFailoverSeconds(replicas, observation) : 0)));
+                canElect ? expectedFailoverSeconds(withData(replicas, observation), observation) : 0)));
         return findings;
     }
 

@@ -28,6 +28,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
@@ -39,7 +40,7 @@ import org.clusterarium.model.topology.SlotSet;
  * @param past when each recent finding that no longer applies was last seen
  * @param repair what a plan could repair; empty where the keys in question were not counted
  * @param troubles of nodes that answered only in part or not at all
- * @param isWatched whether Sentinels monitor the masters
+ * @param sentinels their reports; empty if there are none
  * @param unsettled areas that the running operation changes temporarily; they get no verdict
  * @param hasOwnViews false if one topology stands in for the views of all nodes: then it is unknown whether they agreed
  */
@@ -50,7 +51,7 @@ public record Diagnosis(
         Map<Finding, Long> past,
         Optional<SurveyResult.Repair> repair,
         List<Trouble> troubles,
-        boolean isWatched,
+        SentinelReports sentinels,
         Set<Area> unsettled,
         boolean hasOwnViews) {
     public Diagnosis {
@@ -66,7 +67,7 @@ public record Diagnosis(
     /** Returns a copy with further findings. */
     public Diagnosis plus(List<Finding> further) {
         List<Finding> all = Stream.concat(further.stream(), findings.stream()).toList();
-        return new Diagnosis(timeMicros, observation, all, past, repair, troubles, isWatched, unsettled, hasOwnViews);
+        return new Diagnosis(timeMicros, observation, all, past, repair, troubles, sentinels, unsettled, hasOwnViews);
     }
 
     /** Returns the topology merged from the views of all servers; empty if none answers. */
@@ -93,7 +94,7 @@ public record Diagnosis(
                 troubles.stream()
                         .filter(trouble -> !away.contains(trouble.node()))
                         .toList(),
-                isWatched,
+                sentinels,
                 explained.getOrDefault(true, List.of()).stream()
                         .map(Finding::area)
                         .collect(Collectors.toSet()),
@@ -113,7 +114,7 @@ public record Diagnosis(
                 !known.configuration().isEmpty()
                         && known.configuration().values().stream().noneMatch(Map::isEmpty);
             case SERVICE, REPLICATION -> !known.facts().isEmpty();
-            case SENTINELS -> isWatched;
+            case SENTINELS -> !sentinels.isEmpty();
             case VIEWS -> hasOwnViews;
             case SLOTS, MEMBERS, PLACEMENT -> true;
         };

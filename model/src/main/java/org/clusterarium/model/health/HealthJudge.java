@@ -199,7 +199,7 @@ public final class HealthJudge {
                     past,
                     upToDateSurvey.flatMap(one -> one.found().repair()),
                     upToDateSurvey.map(one -> one.found().survey().troubles()).orElse(List.of()),
-                    !now.sentinels().isEmpty(),
+                    now.sentinels(),
                     Set.of(),
                     !hasSingleView);
         };

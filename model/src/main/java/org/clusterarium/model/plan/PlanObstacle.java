@@ -304,7 +304,7 @@ public enum PlanObstacle {
     SENTINEL_LEADS(
             "A Sentinel at {1} watches {0} and would soon make it follow the same master again. A replica can leave if it is shut down too. Otherwise first remove the master from each Sentinel: SENTINEL REMOVE with its name"),
     SENTINEL_DEMOTES(
-            "A Sentinel at {1} watches {0}, and decides which master stays. It makes the other one a replica about ten seconds after it reaches both. To be quicker, send REPLICAOF to the master that the Sentinels do not name"),
+            "A Sentinel at {1} watches {0}, and decides which master stays. If it knows both, it demotes one within about ten seconds. To keep a master that it does not know, first let all Sentinels watch that one"),
     NO_AUDIT("Nothing was sent, because the audit log {0} cannot be written ({1})"),
     UNREADABLE("{0} sent an answer that cannot be read: {1}"),
 

@@ -270,6 +270,9 @@ final class RiskAssessor {
     private void assess(PlanStep.MoveSlots moved) {
         String source = picture.factsOf(moved.move().source()).version();
         String target = picture.factsOf(moved.move().target()).version();
+        // the version of a new node is unknown, and the keys of a newer one cannot move back
+        recordCheck(
+                RiskCheck.UNDO, picture.topology().node(moved.move().target()).isPresent());
         if (RdbVersions.excludes(source, target, RdbVersions::acceptsKeysOf)) {
             risks.add(new Risk.KeysStay(moved.move().source(), moved.move().target()));
         }

@@ -320,6 +320,15 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
         return addresses;
     }
 
+    /** The report with the latest epoch in which a Sentinel that answers lists this server as a replica. That Sentinel makes it one, if it is a master. */
+    public Optional<MasterReport> demoting(NodeAddress server) {
+        return all.stream()
+                .filter(SentinelReport::answers)
+                .flatMap(one -> one.masters().stream())
+                .filter(master -> master.replica(server).isPresent())
+                .max(Comparator.comparingLong(MasterReport::configEpoch));
+    }
+
     /** The Sentinels that answer and say that the server is down. */
     public List<SentinelReport> reportingDown(NodeAddress server) {
         return all.stream()

@@ -1,5 +1,6 @@
 package org.clusterarium.views.chaos;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
 import org.clusterarium.model.topology.InstanceReport.DownState;
+import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SentinelReports;
@@ -122,17 +124,25 @@ final class SentinelMomentWriter {
     /** What the Sentinels will do about two masters. They keep the one that they name, which need not be the newer one. */
     private String endOfSplit(DeploymentSnapshot shown, NodeNames names) {
         SentinelReports reports = shown.sentinels();
-        // after SENTINEL RESET, they no longer know a master that was down
-        boolean isKnown = shown.topology().masters().stream()
+        if (reports.answering().isEmpty()) {
+            return messages.get("moment.group.split.unasked");
+        }
+        return shown.topology().masters().stream()
                 .filter(master -> shown.answers(master.id()))
-                .allMatch(master -> reports.all().stream()
-                        .flatMap(sentinel -> sentinel.masters().stream())
-                        .anyMatch(watched -> watched.has(master.address())));
-        String key = isKnown ? "moment.group.split.next" : "moment.group.split.unknown";
-        return namedMasters(reports)
-                .findFirst()
-                .map(named -> messages.get(key, names.of(named)))
-                .orElse(reports.isEmpty() ? "" : messages.get("moment.group.split.unasked"));
+                .flatMap(master -> reports.demoting(master.address()).stream())
+                .max(Comparator.comparingLong(MasterReport::configEpoch)
+                        .thenComparing(report -> report.failoverState().isEmpty()))
+                .map(kept -> demotion(kept, names))
+                // after SENTINEL RESET or REMOVE, they no longer know a master that was down
+                .orElse(messages.get("moment.group.split.unknown"));
+    }
+
+    /** Empty for the report of a leader, which lists the old master until its failover ends. */
+    private String demotion(MasterReport kept, NodeNames names) {
+        String key = kept.configEpoch() > 0 ? "moment.group.split.next" : "moment.group.split.named";
+        return kept.failoverState().isEmpty()
+                ? messages.get(key, names.of(AddressId.of(kept.instance().address())))
+                : "";
     }
 
     /** Names of the masters that answer, or of all servers that do not. */

@@ -33,9 +33,15 @@ public sealed interface FindingAction {
     }
 
     /** Opens a wizard, with a node chosen. */
-    record Wizard(WizardKind kind, Optional<NodeId> node, String key) implements FindingAction {
+    record Wizard(WizardKind kind, Optional<NodeId> node, String key, Optional<FindingAction> alternative)
+            implements FindingAction {
         public static final Wizard ADD_SENTINEL =
                 new Wizard(WizardKind.ADD_NODE, Optional.empty(), "action.addSentinel");
+
+        /** Creates the action without a second button. */
+        public Wizard(WizardKind kind, Optional<NodeId> node, String key) {
+            this(kind, node, key, Optional.empty());
+        }
 
         /** Creates the action with the usual text of this wizard. */
         public Wizard(WizardKind kind, Optional<NodeId> node) {

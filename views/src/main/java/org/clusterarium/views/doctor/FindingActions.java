@@ -44,8 +44,7 @@ final class FindingActions {
             when f.hindrance() == FailoverOutlook.Obstacle.NO_DATA
                     && !f.successors().isEmpty() ->
                 Optional.of(SentinelActions.setPriority(f.successors().getFirst(), 0));
-            case SentinelFinding.MasterDown f ->
-                new SentinelActions(cluster, this::settings).adoptSuccessor(f).or(() -> failOver(f.server()));
+            case SentinelFinding.MasterDown f -> failOver(f.server());
             case SentinelFinding f -> Optional.of(new SentinelActions(cluster, this::settings).of(f));
             case SlotFinding f -> ofSlots(f);
             case MembershipFinding f -> ofMembers(f);

@@ -96,7 +96,7 @@ final class ReportWriter {
         });
         List<AreaLine> areas = new ArrayList<>();
         for (Area area : Area.values()) {
-            boolean isApplicable = area != Area.SENTINELS || diagnosis.isWatched();
+            boolean isApplicable = area != Area.SENTINELS || diagnosis.covers(area);
             if (isApplicable
                     && diagnosis.observation().isPresent()
                     && merged.shape().hasAll(area.needs())) {
@@ -160,6 +160,8 @@ final class ReportWriter {
                 .toList();
         Optional<FindingAction> action = labRepair
                 .apply(finding)
+                .or(() -> new RepointActions(merged, diagnosis.observation(), diagnosis.sentinels())
+                        .of(cause(finding, diagnosis)))
                 .or(() -> new FindingActions(merged, diagnosis.observation()).of(cause(finding, diagnosis)))
                 .or(() -> Optional.of(new FindingAction.Repair())
                         .filter(any -> finding.remedy() == Finding.Remedy.FIX
@@ -234,6 +236,9 @@ final class ReportWriter {
             // views that disagree settle by themselves, unless gossip cannot reach a node
             case SlotFinding.ViewsDisagree _, SlotFinding.SlotsDisputed _ ->
                 first(all, MembershipFinding.BusPortClosed.class, any -> true);
+            // Sentinels meet through the servers, so those that cannot log in there stay strangers
+            case SentinelFinding.QuorumLost _, SentinelFinding.MajorityLost _, SentinelFinding.Unknown _ ->
+                first(all, SentinelFinding.Refuses.class, any -> true);
             case SentinelFinding.NoFitReplica f ->
                 first(
                         all,

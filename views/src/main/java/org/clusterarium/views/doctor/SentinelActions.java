@@ -1,19 +1,15 @@
 package org.clusterarium.views.doctor;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.SentinelPlanner;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.wizard.catalog.WizardKind;
 
@@ -36,18 +32,6 @@ final class SentinelActions {
             case SentinelFinding.NoFitReplica f -> provideSuccessor(f.replicas());
             case SentinelFinding.MasterIsReplica f
             when f.actual().equals(f.server()) -> new FindingAction.Command(f.server(), "REPLICAOF NO ONE", "");
-            case SentinelFinding.MasterIsReplica f ->
-                repoint(f.master(), List.of(f.actual())).orElse(TABLE);
-            case SentinelFinding.Disagree f -> repoint(f.master(), f.servers()).orElse(TABLE);
-            case SentinelFinding.NameUsedTwice f ->
-                repoint(
-                                f.master(),
-                                cluster.nodes().stream()
-                                        .filter(node -> f.sentinelsByServer()
-                                                .containsKey(node.address().hostAndPort()))
-                                        .map(ClusterNode::id)
-                                        .toList())
-                        .orElse(TABLE);
             case SentinelFinding.RestartsEmpty _ -> new FindingAction.Page("configuration", "appendonly");
             case SentinelFinding.DownAfterShort _ -> new FindingAction.Page("slowlog", "");
             case SentinelFinding.ListedTwice f ->
@@ -63,11 +47,9 @@ final class SentinelActions {
             case SentinelFinding.WithoutData f -> setPriority(f.replica(), 0);
             case SentinelFinding.RightsMissing f ->
                 new FindingAction.Command(f.server(), "ACL SETUSER", f.user() + " " + f.rights());
-            case SentinelFinding.Idle f ->
-                new FindingAction.Staged(
-                        picture -> SentinelPlanner.monitorAgain(picture, f.master()), "action.monitor", f.master());
+            case SentinelFinding.Idle f -> monitorAgain(f.master());
             case SentinelFinding.NothingWatched _
-            when cluster.masters().size() == 1 ->
+            when cluster.masters().size() == 1 && cluster.masters().getFirst().isUsable() ->
                 new FindingAction.Staged(
                         SentinelPlanner::monitorOnlyMaster,
                         "action.monitor",
@@ -88,40 +70,6 @@ final class SentinelActions {
                 new FindingAction.Command(f.sentinel(), "SENTINEL FLUSHCONFIG", "");
             default -> TABLE;
         };
-    }
-
-    /** Points the Sentinels at a master that a person has promoted. Empty if there is none, or if they can promote a replica themselves. */
-    Optional<FindingAction> adoptSuccessor(SentinelFinding.MasterDown down) {
-        boolean isStuck = down.hindrance() == FailoverOutlook.Obstacle.NO_REPLICA
-                || down.hindrance() == FailoverOutlook.Obstacle.NO_FIT_REPLICA;
-        List<NodeId> others = cluster.masters().stream()
-                .map(ClusterNode::id)
-                .filter(master -> !master.equals(down.server()))
-                .toList();
-        return isStuck && !cluster.has(Capability.SHARDS) ? repoint(down.master(), others) : Optional.empty();
-    }
-
-    /** Offers the running masters among or above these servers. The one with the most replicas comes first, and the next has a second button. */
-    private Optional<FindingAction> repoint(String name, List<NodeId> servers) {
-        List<ClusterNode> masters = servers.stream()
-                .flatMap(server -> Stream.concat(Stream.of(server), cluster.mastersAbove(server)))
-                .distinct()
-                .flatMap(server -> cluster.node(server).stream())
-                .filter(node -> node.isMaster() && node.isUsable())
-                .sorted(Comparator.comparingInt(
-                        master -> -cluster.replicasOf(master.id()).size()))
-                .toList();
-        Optional<FindingAction> second =
-                masters.stream().skip(1).findFirst().map(master -> watch(name, master, Optional.empty()));
-        return masters.stream().findFirst().map(master -> watch(name, master, second));
-    }
-
-    private static FindingAction watch(String name, ClusterNode master, Optional<FindingAction> alternative) {
-        return new FindingAction.Staged(
-                picture -> SentinelPlanner.repoint(picture, name, master.id()),
-                "action.monitor",
-                master.address().hostAndPort(),
-                alternative);
     }
 
     /** Lets a replica with priority 0 take over again, or adds a replica if none is alive. */
@@ -149,6 +97,11 @@ final class SentinelActions {
                 .map(Map.Entry::getKey)
                 .toList();
         return values.size() == 1 ? Optional.of(values.getFirst()) : Optional.empty();
+    }
+
+    static FindingAction monitorAgain(String master) {
+        return new FindingAction.Staged(
+                picture -> SentinelPlanner.monitorAgain(picture, master), "action.monitor", master);
     }
 
     private static FindingAction forgetDead(String master) {

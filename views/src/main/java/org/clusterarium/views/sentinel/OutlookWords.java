@@ -23,6 +23,10 @@ public final class OutlookWords {
 
     /** The same sentence, with other names for the servers than their addresses. */
     public String verdict(FailoverOutlook outlook, Function<NodeAddress, String> names) {
+        if (outlook.hindrance() == FailoverOutlook.Obstacle.NO_QUORUM && outlook.voters() == 1) {
+            // as after SENTINEL RESET: the others may well run
+            return texts.get("outlook.alone", outlook.quorum());
+        }
         List<String> successors = outlook.successors().stream().map(names).toList();
         return texts.get(
                 "outlook." + outlook.hindrance().name(),

@@ -121,8 +121,10 @@ final class JudgedOutage {
         boolean beganSilent = troubles.stream()
                 .anyMatch(phase ->
                         phase.kind() == Phase.Kind.SILENT && Math.abs(phase.fromMicros() - from) <= VERDICT_LAG_MICROS);
-        Predicate<Phase> isUnrelated =
-                phase -> isLaterSilence(phase, from) && !(beganSilent && phase.kind() == Phase.Kind.SILENT);
+        // Sentinels suspect a replica that they name only after 20 s. The outage goes on meanwhile.
+        boolean beganUntold = troubles.stream().allMatch(phase -> phase.fromMicros() > from + VERDICT_LAG_MICROS);
+        Predicate<Phase> isUnrelated = phase -> beganUntold && phase.kind() == Phase.Kind.SUSPECTED
+                || isLaterSilence(phase, from) && !(beganSilent && phase.kind() == Phase.Kind.SILENT);
         // beside a phase that tells the outage, a short overlap is only the lag of the verdict
         boolean isTold = troubles.stream()
                 .anyMatch(phase ->

@@ -11,7 +11,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
 
-/** Ends the phase of a suspicion at SENTINEL RESET. A Sentinel then forgets its suspicions, but sends no -sdown. */
+/** Ends the phase of a suspicion at SENTINEL RESET or REMOVE. A Sentinel then forgets its suspicions, but sends no -sdown. */
 final class SentinelResets {
     private SentinelResets() {}
 
@@ -19,7 +19,7 @@ final class SentinelResets {
     static Optional<Phase> rest(List<StoryStep> steps, DeploymentSnapshot now, Phase last) {
         Optional<StoryStep> reset = Optional.empty();
         for (StoryStep step : steps.reversed()) {
-            if (is(step, "+reset-master")) {
+            if (forgets(step)) {
                 reset = Optional.of(step);
             } else if (is(step, "+sdown")) {
                 Phase.Kind kind =
@@ -47,7 +47,7 @@ final class SentinelResets {
             if (is(step, "+sdown")) {
                 suspecting.add(step.actor());
                 begin(parts, Phase.Kind.SUSPECTED, step.timeMicros());
-            } else if (is(step, "+reset-master")
+            } else if (forgets(step)
                     && suspecting.remove(step.actor())
                     && suspecting.isEmpty()
                     && hasLostMaster(timeline.snapshotAt(step.timeMicros()))) {
@@ -67,6 +67,10 @@ final class SentinelResets {
             parts.set(parts.size() - 1, new Phase(last.kind(), last.fromMicros(), micros));
             parts.add(new Phase(kind, micros, last.toMicros()));
         }
+    }
+
+    private static boolean forgets(StoryStep step) {
+        return is(step, "+reset-master") || is(step, "-monitor");
     }
 
     private static boolean is(StoryStep step, String event) {

@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.InstanceReport;
+import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
@@ -24,41 +30,86 @@ class RepointButtonTest {
     private static final ClusterNode MASTER = server(2, Optional.empty());
     private static final ClusterNode REPLICA = server(3, Optional.of(MASTER.id()));
 
+    private static final Finding SPLIT = new ReplicationFinding.SplitMasters(List.of(LONE.id(), MASTER.id()));
+
     @Test
     void aNamedReplicaLeadsToItsMaster() {
-        assertThat(offered(new SentinelFinding.MasterIsReplica("shop", REPLICA.id(), MASTER.id()), MASTER, REPLICA))
-                .containsExactly("10.0.0.2:6379");
-        assertThat(offered(new SentinelFinding.Disagree("shop", List.of(REPLICA.id(), MASTER.id())), MASTER, REPLICA))
-                .containsExactly("10.0.0.2:6379");
+        assertThat(offered(
+                        new SentinelFinding.MasterIsReplica("shop", REPLICA.id(), MASTER.id()),
+                        naming(REPLICA),
+                        MASTER,
+                        REPLICA))
+                .containsExactly("watch 10.0.0.2:6379");
     }
 
     @Test
     void eachRunningMasterHasAButtonAndTheOneWithReplicasComesFirst() {
         Finding disagree = new SentinelFinding.Disagree("shop", List.of(LONE.id(), MASTER.id()));
 
-        assertThat(offered(disagree, LONE, MASTER, REPLICA)).containsExactly("10.0.0.2:6379", "10.0.0.1:6379");
-        assertThat(offered(disagree, LONE.with(NodeFlag.FAIL, true), MASTER, REPLICA))
-                .containsExactly("10.0.0.2:6379");
+        assertThat(offered(disagree, naming(LONE, MASTER), LONE, MASTER, REPLICA))
+                .containsExactly("watch 10.0.0.2:6379", "watch 10.0.0.1:6379");
+        assertThat(offered(disagree, naming(LONE, MASTER), LONE.with(NodeFlag.FAIL, true), MASTER, REPLICA))
+                .containsExactly("watch 10.0.0.2:6379");
     }
 
     @Test
     void aMasterThatWasPromotedByHandIsOfferedOnlyIfTheSentinelsAreStuck() {
-        assertThat(offered(down(FailoverOutlook.Obstacle.NO_REPLICA), LONE, MASTER))
-                .containsExactly("10.0.0.2:6379");
-        assertThat(offered(down(FailoverOutlook.Obstacle.UNDER_WAY), LONE, MASTER))
+        SentinelReports reset = naming(LONE, LONE, LONE);
+
+        assertThat(offered(down(FailoverOutlook.of(reset, "shop").hindrance()), reset, LONE, MASTER))
+                .containsExactly("watch 10.0.0.2:6379");
+        assertThat(offered(down(FailoverOutlook.Obstacle.UNDER_WAY), reset, LONE, MASTER))
                 .isEmpty();
+    }
+
+    @Test
+    void aSplitBrainNeverProposesToDemoteTheWatchedMaster() {
+        assertThat(offered(SPLIT, naming(LONE), LONE, MASTER, REPLICA))
+                .containsExactly("watch 10.0.0.2:6379", "move " + REPLICA.id());
+        assertThat(offered(SPLIT, naming(MASTER), LONE, MASTER, REPLICA))
+                .containsExactly("move " + LONE.id(), "watch 10.0.0.1:6379");
     }
 
     private static Finding down(FailoverOutlook.Obstacle obstacle) {
         return new SentinelFinding.MasterDown("shop", LONE.id(), obstacle, List.of(), 5_000);
     }
 
-    private static List<String> offered(Finding finding, ClusterNode... servers) {
-        return new FindingActions(new ClusterTopology(Shape.REPLICATION, List.of(servers)), Optional.empty())
+    private static List<String> offered(Finding finding, SentinelReports sentinels, ClusterNode... servers) {
+        return new RepointActions(new ClusterTopology(Shape.REPLICATION, List.of(servers)), Optional.empty(), sentinels)
                 .of(finding).stream()
                         .flatMap(first -> Stream.concat(Stream.of(first), first.alternative().stream()))
-                        .map(FindingAction::subject)
+                        .map(action -> action instanceof FindingAction.Wizard wizard
+                                ? "move " + wizard.node().orElseThrow()
+                                : "watch " + action.subject())
                         .toList();
+    }
+
+    /** One Sentinel for each server. As after a reset, each knows only that server. */
+    private static SentinelReports naming(ClusterNode... servers) {
+        return new SentinelReports(IntStream.range(0, servers.length)
+                .mapToObj(i -> {
+                    InstanceReport server = new InstanceReport(servers[i].address(), "", Set.of("master"), 0, 0, 0);
+                    MasterReport master = new MasterReport(
+                            "shop",
+                            server,
+                            new MasterReport.MonitorSettings(2, 5_000, 10_000, 1),
+                            0,
+                            "",
+                            0,
+                            false,
+                            List.of(),
+                            List.of());
+                    return new SentinelReports.SentinelReport(
+                            new NodeAddress("10.0.1." + i, 26_379, 0),
+                            Optional.empty(),
+                            "",
+                            true,
+                            1,
+                            false,
+                            "",
+                            List.of(master));
+                })
+                .toList());
     }
 
     private static ClusterNode server(int host, Optional<NodeId> master) {

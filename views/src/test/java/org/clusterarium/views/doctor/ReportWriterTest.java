@@ -55,7 +55,7 @@ class ReportWriterTest {
                 Map.of(),
                 Optional.empty(),
                 List.of(),
-                false,
+                now.sentinels(),
                 Set.of(),
                 true);
         return new ReportWriter(

@@ -19,15 +19,18 @@ import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SentinelResetPhaseTest {
     private static final long SECOND = 1_000_000;
 
     private static final NodeId SENTINEL = new NodeId("5".repeat(NodeId.LENGTH));
 
-    @Test
-    void aResetEndsTheSuspicionOfAMasterThatAnswers() {
-        assertThat(Phase.of(withReset(true), 30 * SECOND))
+    @ParameterizedTest
+    @ValueSource(strings = {"+reset-master", "-monitor"})
+    void aResetEndsTheSuspicionOfAMasterThatAnswers(String event) {
+        assertThat(Phase.of(withReset(true, event), 30 * SECOND))
                 .endsWith(
                         new Phase(Phase.Kind.SUSPECTED, 10 * SECOND, 15 * SECOND),
                         new Phase(Phase.Kind.ANSWERS, 15 * SECOND, 30 * SECOND));
@@ -35,7 +38,7 @@ class SentinelResetPhaseTest {
 
     @Test
     void aDeadMasterIsOnlySilentBetweenAResetAndTheNextSuspicion() {
-        RecordedTimeline timeline = withReset(false);
+        RecordedTimeline timeline = withReset(false, "+reset-master");
         timeline.append(new TraceEvent.SentinelPublished(25 * SECOND, SENTINEL, "+sdown", "master shop 10.0.0.2 6379"));
 
         assertThat(Phase.of(timeline, 30 * SECOND))
@@ -45,7 +48,7 @@ class SentinelResetPhaseTest {
                         new Phase(Phase.Kind.SUSPECTED, 25 * SECOND, 30 * SECOND));
     }
 
-    private static RecordedTimeline withReset(boolean isAlive) {
+    private static RecordedTimeline withReset(boolean isAlive, String event) {
         NodeId master = AddressId.of(NodeAddress.of("10.0.0.2", 6379));
         ClusterTopology servers = new ClusterTopology(
                 Shape.REPLICATION,
@@ -58,8 +61,7 @@ class SentinelResetPhaseTest {
                 0, servers, List.of(), Map.of(master, status), ClusterHealth.UNKNOWN, ProbeReport.NONE));
 
         timeline.append(new TraceEvent.SentinelPublished(10 * SECOND, SENTINEL, "+sdown", "master shop 10.0.0.2 6379"));
-        timeline.append(
-                new TraceEvent.SentinelPublished(15 * SECOND, SENTINEL, "+reset-master", "master shop 10.0.0.2 6379"));
+        timeline.append(new TraceEvent.SentinelPublished(15 * SECOND, SENTINEL, event, "master shop 10.0.0.2 6379"));
         return timeline;
     }
 }
