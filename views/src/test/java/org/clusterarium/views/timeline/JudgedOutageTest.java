@@ -30,14 +30,4 @@ class JudgedOutageTest {
 
         assertThat(judged.overlay(phases)).isEqualTo(phases);
     }
-
-    @Test
-    void aLateSuspicionDoesNotShortenAnOutage() {
-        JudgedOutage judged = new JudgedOutage();
-        judged.note(10_000_000, HealthState.OUTAGE, () -> 10_000_000);
-
-        assertThat(judged.overlay(List.of(
-                        new Phase(Kind.BEFORE, 0, 32_000_000), new Phase(Kind.SUSPECTED, 32_000_000, 50_000_000))))
-                .endsWith(new Phase(Kind.OUTAGE, 10_000_000, 50_000_000));
-    }
 }

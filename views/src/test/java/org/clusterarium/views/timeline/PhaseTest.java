@@ -292,7 +292,7 @@ class PhaseTest {
         assertThat(judged.overlay(List.of(
                         new Phase(Kind.BEFORE, 20_000_000, 28_000_000),
                         new Phase(Kind.SUSPECTED, 28_000_000, 30_000_000))))
-                .contains(new Phase(Kind.OUTAGE, 20_000_000, 28_000_000));
+                .contains(new Phase(Kind.OUTAGE, 20_000_000, 30_000_000));
         assertThat(judged.overlay(
                         List.of(new Phase(Kind.BEFORE, 0, 26_000_000), new Phase(Kind.SILENT, 26_000_000, 40_000_000))))
                 .as("a later silence does not end the outage")
