@@ -17,6 +17,8 @@ record Deeds(List<Deed> all) {
         CRASHED,
         SHUT_DOWN,
         PAUSED,
+        /** The process has exited. A crash report can delay that by seconds. */
+        EXITED,
         CAME_BACK,
         EMPTIED,
         REQUESTED,

@@ -137,7 +137,10 @@ final class RandomIncident {
             away.add(victim);
             switch (how) {
                 case KILLED -> victim.kill();
-                case CRASHED -> victim.abort();
+                case CRASHED -> {
+                    victim.abort();
+                    note(Deeds.Kind.EXITED, victim, "");
+                }
                 case SHUT_DOWN -> victim.stop();
                 default -> victim.pause();
             }

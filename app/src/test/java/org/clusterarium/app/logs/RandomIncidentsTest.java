@@ -224,7 +224,7 @@ class RandomIncidentsTest {
 
     /** Whether the process ended, and it was back or a server was seen to lead within this time, once. */
     private static boolean isServedWithin(long micros, int port, Deeds deeds) {
-        return deeds.of(port, ENDED)
+        return deeds.of(port, Deeds.Kind.KILLED, Deeds.Kind.SHUT_DOWN, Deeds.Kind.EXITED)
                 .anyMatch(end -> deeds.all().stream()
                                 .filter(deed -> deed.kind() == Deeds.Kind.LEADS
                                         || deed.kind() == Deeds.Kind.CAME_BACK && deed.port() == port)

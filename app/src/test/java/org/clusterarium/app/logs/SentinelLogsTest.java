@@ -104,7 +104,9 @@ class SentinelLogsTest {
             processes.add(RedisProcess.start(version, "--replicaof", "127.0.0.1", port));
         }
         // otherwise Sentinels would find the replicas only ten seconds later
-        Await.until("both replicas have the data", () -> master.ask("INFO", "replication").split("state=online", -1).length == 3);
+        Await.until(
+                "both replicas have the data",
+                () -> master.ask("INFO", "replication").split("state=online", -1).length == 3);
         String watched = "sentinel monitor main 127.0.0.1 " + port
                 + " 2\nsentinel down-after-milliseconds main 2000\nsentinel failover-timeout main 10000\n";
         for (int i = 0; i < 3; i++) {

@@ -35,7 +35,8 @@ final class AbsenceCauses {
         boolean wasSilentFirst = report != null
                 && entries.hasLineBefore(server, report.micros())
                 && (absence.refusal == null || absence.refusal.micros() > report.micros())
-                && lastSignOfLife() > report.micros() + SECOND;
+                && lastSignOfLife() > report.micros() + SECOND
+                && (absence.exit != null || !beginsShortlyBefore(report));
         return wasSilentFirst
                 ? List.of(Claim.of(Kind.HUNG_OR_CUT_OFF, server), ofProcessEnd())
                 : List.of(ofProcessEnd());
@@ -97,11 +98,11 @@ final class AbsenceCauses {
         if (hasHung(report)) {
             return Claim.of(Kind.HUNG, server);
         }
-        return Claim.of(mayHideRestart(report) ? Kind.UNKNOWN : Kind.HUNG_OR_CUT_OFF, server);
+        return Claim.of(beginsShortlyBefore(report) ? Kind.UNKNOWN : Kind.HUNG_OR_CUT_OFF, server);
     }
 
-    /** Whether the server's log is cut off so shortly before a report that it may begin after a restart. A report comes a timeout after the failure. */
-    private boolean mayHideRestart(Entry report) {
+    /** Whether the server's log is cut off so shortly before a report that it may begin after a restart, or within a slow crash report. A report comes a timeout after the failure. */
+    private boolean beginsShortlyBefore(Entry report) {
         long earliest = report.micros() - NOTICE_MICROS;
         return !entries.hasLineBefore(server, earliest)
                 && entries.of(server, earliest, report.micros()).noneMatch(entry -> entry.is(RemarkKind.STARTING));

@@ -194,9 +194,20 @@ final class AbsenceFinder {
     /** Ends the absence, but only if this writer has reported it. A cluster clears FAIL of a master late, so the line may be about an earlier absence. */
     private void onWithdrawal(Identity server, Entry entry) {
         Absence absence = latestAbsences.get(server);
-        if (absence != null && absence.witnesses.contains(entry.by()) && !startsOnlyLater(absence, entry)) {
+        if (absence != null
+                && absence.witnesses.contains(entry.by())
+                && !startsOnlyLater(absence, entry)
+                && !isReportedAgain(server, entry)) {
             onAnswer(server, entry);
         }
+    }
+
+    /** Whether a Sentinel takes back its -sdown at once. It can log that line about a server that is dead. */
+    private boolean isReportedAgain(Identity server, Entry withdrawal) {
+        return entries.of(withdrawal.by(), withdrawal.micros() + 1, withdrawal.micros() + ECHO_MICROS)
+                .map(Entry::remark)
+                .anyMatch(later ->
+                        later.isEvent("+sdown") && identities.subjectOf(later).equals(Optional.of(server)));
     }
 
     /** Whether the server's own log proves that it was still down at this line. A Sentinel can withdraw its report about a server that has just shut down. */

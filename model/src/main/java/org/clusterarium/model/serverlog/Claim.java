@@ -104,7 +104,7 @@ public record Claim(Kind kind, String server, String other, long number) {
         DOWN_FOR,
         /** The master was replaced, or ready again, {@code number} microseconds after the end of its process. */
         WRITES_STOPPED,
-        /** As {@link #WRITES_STOPPED}, but only a Sentinel has logged the promotion. It learns of it from its next INFO, or from the leader. */
+        /** As {@link #WRITES_STOPPED}, but only a Sentinel has logged the promotion. It learns of it from its next INFO, or from the leader. The bound leaves out a hang before the end of the process. */
         WRITES_STOPPED_AT_MOST,
         /** The takeover came {@code number} microseconds after the first witness; the real beginning is unknown. */
         BEGINNING_UNKNOWN,

@@ -156,7 +156,8 @@ final class Failovers {
         if (ended.isPresent()
                 && ended.getAsLong() <= micros
                 && (report == null || ended.getAsLong() <= report.micros())) {
-            boolean isBound = promotion.isToldBySentinel() && micros < absence.endMicros();
+            // also if the master was back before that line: the promotion may have come earlier still
+            boolean isBound = promotion.isToldBySentinel();
             draft.notes.add(Claim.of(
                     isBound ? Kind.WRITES_STOPPED_AT_MOST : Kind.WRITES_STOPPED,
                     absence.server,

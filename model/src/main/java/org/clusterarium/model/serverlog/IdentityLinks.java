@@ -85,7 +85,12 @@ final class IdentityLinks {
 
     private void collect(LoggedServer server, Remark remark) {
         switch (remark.kind()) {
-            case OWN_REPLICATION_ID -> replicationIds.put(remark.subject(), server);
+            case OWN_REPLICATION_ID -> {
+                // a replica in a chain calls the id of its master its own
+                if (remark.role() != 'S') {
+                    replicationIds.put(remark.subject(), server);
+                }
+            }
             case VOTED ->
                 candidatesByEpoch
                         .computeIfAbsent(remark.number(), none -> new HashSet<>())
@@ -266,7 +271,11 @@ final class IdentityLinks {
     }
 
     private void linkTo(LoggedServer server, NodeAddress address) {
-        if (server.port == 0 || server.port == address.port()) {
+        // the middle of a chain passes on the replication id of its master, so one id can lead to two addresses
+        boolean fitsPort = server.port == 0
+                ? identities.of(server).addresses.stream().allMatch(known -> known.port() == address.port())
+                : server.port == address.port();
+        if (fitsPort) {
             identities.link(identities.of(server), identities.at(address));
         }
     }

@@ -98,8 +98,10 @@ public final class LogReading {
         if (!described.assignedSlots().isEmpty()) {
             // replay again with slots: only the promotions of the first replay tell who owned them at the start
             Map<NodeId, Member> owners = members();
+            // a former master may be known only from the line about its successor
             firstOwners(replay.events())
-                    .forEach((node, slots) -> Objects.requireNonNull(owners.get(node)).slots = slots);
+                    .forEach((node, slots) ->
+                            owners.computeIfAbsent(node, id -> new Member(id, directory.address(id))).slots = slots);
             addFirstMasters(owners);
             replay = new LogReplay(directory, owners, new SnapshotBuilder(Shape.CLUSTER));
             replay.run(from, statements, silences);

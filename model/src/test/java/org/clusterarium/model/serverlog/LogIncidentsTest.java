@@ -479,4 +479,25 @@ class LogIncidentsTest {
                 .extracting(Claim::kind, Claim::number)
                 .containsExactly(tuple(Claim.Kind.WRITES_STOPPED_AT_MOST, 4_000_000L));
     }
+
+    @Test
+    void aSuspicionThatReturnsAtOnceIsNoReturnOfTheServer() {
+        String master = "sdown master main 10.0.0.1 7000\n";
+
+        assertThat(results("10 X # +" + master + "11 X # -" + master + "12 X # +" + master))
+                .containsExactly(Claim.Kind.MASTER_LOST);
+    }
+
+    @Test
+    void theMiddleOfAChainIsNotTakenForItsMaster() {
+        String middle = "21 S * Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '"
+                + B + "', my replication IDs are '" + A + "' and '" + C + "')";
+        String last = "1 S * Connecting to MASTER 10.0.0.1:7000\n1 S * Full resync from master: " + A + ":0\n"
+                + "15 S * Connecting to MASTER 10.0.0.2:7000\n15 S # Error condition on socket for SYNC: Connection refused\n"
+                + "21 S * Connecting to MASTER 10.0.0.2:7000\n21 S * Full resync from master: " + A + ":9";
+
+        assertThat(outcomes(read(List.of(middle, last))))
+                .extracting(outcome -> outcome.result().server())
+                .containsExactly("10.0.0.2:7000");
+    }
 }
