@@ -78,7 +78,8 @@ public final class SentinelCheck {
     }
 
     private void checkWhetherAnyWatches() {
-        if (!answering.isEmpty() && reports.masterNames().isEmpty()) {
+        if (!answering.isEmpty()
+                && answering.values().stream().allMatch(one -> one.masters().isEmpty())) {
             findings.add(new SentinelFinding.NothingWatched(List.copyOf(answering.keySet())));
         }
     }
@@ -431,6 +432,14 @@ public final class SentinelCheck {
     }
 
     private void checkSilent(SentinelReport silent) {
+        for (MasterReport stale : silent.masters()) {
+            reports.unableToCorrect(stale)
+                    .filter(present -> !present.namesSameServer(stale)
+                            && stale.failoverState().isEmpty())
+                    .map(present -> present.instance().address())
+                    .ifPresent(present -> findings.add(new SentinelFinding.NamesOldMaster(
+                            silent.key(), stale.instance().address(), present)));
+        }
         boolean isReached = answering.values().stream()
                 .flatMap(one -> one.masters().stream())
                 .flatMap(master -> master.sentinels().stream())

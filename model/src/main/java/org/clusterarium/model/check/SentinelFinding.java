@@ -10,6 +10,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /** Findings about the Sentinels of a deployment. Masters are identified by the names that the Sentinels use. */
@@ -194,6 +195,11 @@ public sealed interface SentinelFinding extends Finding {
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("SentinelDead")
     record Dead(NodeId sentinel, String master, int voters, int majority) implements SentinelFinding {}
+
+    /** A silent Sentinel last named another master, and the others have no later epoch. When it returns, it can make the present master a replica. */
+    @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("SentinelNamesOldMaster")
+    record NamesOldMaster(NodeId sentinel, NodeAddress old, NodeAddress present) implements SentinelFinding {}
 
     /** A Sentinel lives and does not watch the master, though others count on its vote: often it has lost its file. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)

@@ -67,7 +67,11 @@ public record FailoverOutlook(
     public static FailoverOutlook of(SentinelReports reports, String name) {
         List<SentinelReports.Opinion> opinions =
                 reports.opinions(name).stream().map(reports::withoutNonVoters).toList();
+        // Sentinels that name another master take no part in the failover of this one
+        Optional<NodeAddress> named =
+                reports.leading(name).map(one -> one.master().instance().address());
         Optional<SentinelReports.Opinion> best = opinions.stream()
+                .filter(one -> named.equals(Optional.of(one.master().instance().address())))
                 .max(Comparator.comparing(
                                 (SentinelReports.Opinion one) -> !one.sentinel().inTilt())
                         .thenComparingInt(one ->

@@ -95,6 +95,12 @@ public record MasterReport(
         return ReplicaFitness.promotableReplicas(this);
     }
 
+    /** Whether both name the same address, or the same process. */
+    public boolean namesSameServer(MasterReport other) {
+        return instance.address().hostAndPort().equals(other.instance.address().hostAndPort())
+                || !instance.id().isEmpty() && instance.id().equals(other.instance.id());
+    }
+
     /** The number of Sentinels that this one reaches, including itself. */
     public int usableSentinels() {
         return 1 + (int) sentinels.stream().filter(InstanceReport::isUsable).count();

@@ -329,6 +329,16 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .max(Comparator.comparingLong(MasterReport::configEpoch));
     }
 
+    /**
+     * The leading report, if it cannot correct this last report of a silent Sentinel. Sentinels adopt another master only with a later epoch, and SENTINEL MONITOR
+     * begins at epoch 0.
+     */
+    public Optional<MasterReport> unableToCorrect(MasterReport stale) {
+        return leading(stale.name())
+                .map(Opinion::master)
+                .filter(present -> present.configEpoch() <= stale.configEpoch());
+    }
+
     /** The Sentinels that answer and say that the server is down. */
     public List<SentinelReport> reportingDown(NodeAddress server) {
         return all.stream()

@@ -39,7 +39,7 @@ class HealthTest {
             MasterWithoutReplica MemoryAlmostFull NoFitReplica NoSentinelMajority NoSentinelQuorum NodeFailed
             NodeSuspected NotKnownToAll OneHost OutOfSentinelsReach RefusesSentinels ReplicaCopies ReplicaLags
             ReplicaLinkDown ReplicaOfNoMaster ReplicaRefusesWrites ReplicasOnHostOfMaster RestartsEmpty
-            SentinelCutOff SentinelDead SentinelFileUnwritable SentinelIdTwice SentinelIdle SentinelInTilt
+            SentinelCutOff SentinelDead SentinelFileUnwritable SentinelIdTwice SentinelIdle SentinelNamesOldMaster SentinelInTilt
             SentinelSettingsDiffer SentinelSilent SentinelUnknown SeveralMasters SlotOpen SlotOpenOnReplica
             SlotsDisputed SlowNode StrayKeys ViewsDisagree WatchedTwice ServerListedTwice
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers

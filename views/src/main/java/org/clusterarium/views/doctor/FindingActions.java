@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.ConfigurationFinding;
@@ -45,6 +46,9 @@ final class FindingActions {
                     && !f.successors().isEmpty() ->
                 Optional.of(SentinelActions.setPriority(f.successors().getFirst(), 0));
             case SentinelFinding.MasterDown f -> failOver(f.server());
+            case SentinelFinding.MasterIsReplica f when f.actual().equals(f.server()) -> promoteNewest(f.server());
+            case SentinelFinding.NoFitReplica _ when moveStranded().isPresent() -> moveStranded();
+            case PlacementFinding.MasterWithoutReplica _ when moveStranded().isPresent() -> moveStranded();
             case SentinelFinding f -> Optional.of(new SentinelActions(cluster, this::settings).of(f));
             case SlotFinding f -> ofSlots(f);
             case MembershipFinding f -> ofMembers(f);
@@ -162,7 +166,9 @@ final class FindingActions {
         return switch (finding) {
             case ServiceFinding.NoMaster f ->
                 replaceMaster(f.servers())
-                        .or(() -> cluster.masters().isEmpty() ? endLoop(cluster.replicationLoop()) : Optional.empty());
+                        .or(() -> cluster.masters().isEmpty()
+                                ? cluster.replicationLoop().stream().findFirst().flatMap(this::promoteNewest)
+                                : Optional.empty());
             case ServiceFinding.MemoryAlmostFull _, ServiceFinding.MemoryFull _ -> configure("maxmemory");
             case ServiceFinding.TooFewReplicas f -> addReplica(f.master());
             case ServiceFinding.NoSpareReplica f -> addReplica(f.master());
@@ -246,11 +252,33 @@ final class FindingActions {
                 .flatMap(master -> failOver(master));
     }
 
-    /** Proposes to make the server with the most keys the master, because the servers only follow each other. */
-    private Optional<FindingAction> endLoop(List<NodeId> servers) {
-        return servers.stream()
-                .max(Comparator.comparingLong(this::keys))
-                .flatMap(server -> send(server, "REPLICAOF NO ONE", ""));
+    /**
+     * Proposes a master for replicas that have none: the one with the newest data among those connected to this server. The others will copy it, and this server may have
+     * restarted with old data or none.
+     */
+    private Optional<FindingAction> promoteNewest(NodeId server) {
+        List<NodeId> chain =
+                Stream.concat(Stream.of(server), cluster.mastersAbove(server)).toList();
+        Stream<NodeId> others = cluster.nodes().stream()
+                .filter(ClusterNode::isUsable)
+                .map(ClusterNode::id)
+                .filter(other -> cluster.mastersAbove(other).anyMatch(chain::contains));
+        return Stream.concat(Stream.of(server), others)
+                .max(Comparator.comparing((NodeId one) -> keys(one) > 0)
+                        .thenComparingLong(this::offset)
+                        .thenComparingLong(this::keys))
+                .flatMap(newest -> send(newest, "REPLICAOF NO ONE", ""));
+    }
+
+    /** Moves a running replica of a dead master, if another master runs. That is simpler than a new replica. */
+    private Optional<FindingAction> moveStranded() {
+        return cluster.masters().stream()
+                .filter(master -> !master.isUsable() && hasStrandedReplica(master.id()))
+                .flatMap(dead -> cluster.replicasOf(dead.id()).stream())
+                .filter(replica ->
+                        replica.isUsable() && cluster.masters().stream().anyMatch(ClusterNode::isUsable))
+                .findFirst()
+                .flatMap(replica -> moveReplica(Optional.of(replica.id())));
     }
 
     /** Proposes to make the master with the fewest keys a replica, because the old master may have restarted empty. The user can choose another. */
@@ -283,6 +311,10 @@ final class FindingActions {
         return observation.stream()
                 .flatMap(known -> known.views().stream())
                 .anyMatch(view -> view.observer().equals(node));
+    }
+
+    private long offset(NodeId node) {
+        return observation.map(known -> known.factsOf(node).replicationOffset()).orElse(0L);
     }
 
     private long keys(NodeId node) {

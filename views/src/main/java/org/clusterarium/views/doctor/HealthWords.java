@@ -96,13 +96,14 @@ public final class HealthWords {
                 : what;
     }
 
-    /** Whether keys are missing, clients cannot log in or write, or no failover is possible, which matters more than any other risk. */
+    /** Whether keys are missing or about to be lost, clients cannot log in or write, or no failover is possible, which matters more than any other risk. */
     static boolean isUrgent(Finding finding) {
         return finding instanceof ReplicationFinding.LastCopy
                 || finding instanceof ReplicationFinding.MasterLostKeys
                 || finding instanceof ReplicationFinding.MasterLacksUsers
                 || finding instanceof SlotFinding.StrayKeys
                 || finding instanceof ServiceFinding.ReadOnly
+                || finding instanceof SentinelFinding.NamesOldMaster
                 || finding instanceof SentinelFinding.QuorumLost
                 || finding instanceof SentinelFinding.MajorityLost;
     }
@@ -157,6 +158,11 @@ public final class HealthWords {
         if (kinds.containsKey(SlotFinding.SlotsOfFailedOwner.class)) {
             // a master that is known to be down has both findings
             kinds.remove(MembershipFinding.MasterSilent.class);
+        }
+        if (kinds.containsKey(SentinelFinding.Disagree.class)
+                || kinds.containsKey(SentinelFinding.NameUsedTwice.class)) {
+            // it is about the master of only some Sentinels
+            kinds.remove(SentinelFinding.MasterDown.class);
         }
         List<String> reasons = kinds.values().stream()
                 .map(alike -> words.brief(alike, verdict.health().findings())

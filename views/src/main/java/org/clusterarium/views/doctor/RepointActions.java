@@ -33,7 +33,12 @@ final class RepointActions {
     /** Returns empty if the finding needs another repair. */
     Optional<FindingAction> of(Finding finding) {
         return switch (finding) {
-            case SentinelFinding.MasterIsReplica f -> watchOneOf(f.master(), namedBySentinels(f.master()));
+            case SentinelFinding.MasterIsReplica f ->
+                watchOneOf(f.master(), namedBySentinels(f.master()))
+                        .or(() -> onlyName()
+                                .flatMap(name -> watchOneOf(
+                                        name,
+                                        runningMasters().map(ClusterNode::id).toList())));
             case SentinelFinding.Disagree f -> watchOneOf(f.master(), namedBySentinels(f.master()));
             case SentinelFinding.NameUsedTwice f -> watchOneOf(f.master(), namedBySentinels(f.master()));
             case SentinelFinding.MasterDown f
@@ -64,12 +69,17 @@ final class RepointActions {
                 .toList();
     }
 
-    /** Offers a master that a person has promoted. It may be an older one instead, so the usual repair keeps a button. */
+    /** Offers a master that a person has promoted. It may be an older one instead, so a failover keeps its button if the Sentinels know a replica. */
     private Optional<FindingAction> adoptSuccessor(SentinelFinding.MasterDown down) {
         return runningMasters()
                 .filter(master -> !master.id().equals(down.server()))
                 .findFirst()
-                .map(master -> watch(down.master(), master, new FindingActions(cluster, observation).of(down)));
+                .map(master -> watch(
+                        down.master(),
+                        master,
+                        new FindingActions(cluster, observation)
+                                .of(down)
+                                .filter(any -> !down.successors().isEmpty())));
     }
 
     /** Lets the user choose between two masters. Empty if a Sentinel lists one of them as a replica, because it then decides within seconds. */

@@ -30,8 +30,7 @@ final class SentinelActions {
     FindingAction of(SentinelFinding finding) {
         return switch (finding) {
             case SentinelFinding.NoFitReplica f -> provideSuccessor(f.replicas());
-            case SentinelFinding.MasterIsReplica f
-            when f.actual().equals(f.server()) -> new FindingAction.Command(f.server(), "REPLICAOF NO ONE", "");
+
             case SentinelFinding.RestartsEmpty _ -> new FindingAction.Page("configuration", "appendonly");
             case SentinelFinding.DownAfterShort _ -> new FindingAction.Page("slowlog", "");
             case SentinelFinding.ListedTwice f ->

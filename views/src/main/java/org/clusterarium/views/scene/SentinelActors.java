@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeId;
@@ -203,7 +205,7 @@ final class SentinelActors {
         }
         return sentinel.masters().size() == 1
                 ? words.phrase(
-                        isDisputed(sentinel.masters().getFirst().name()) ? Token.DANGER : Token.MUTED,
+                        misleadsClients(sentinel.masters().getFirst()) ? Token.DANGER : Token.MUTED,
                         "note.names",
                         nameOf(sentinel.masters().getFirst()))
                 : words.phrase(
@@ -212,14 +214,25 @@ final class SentinelActors {
                         sentinel.masters().size());
     }
 
-    /** Whether Sentinels send the clients of this name to different servers, or to a replica. */
-    private boolean isDisputed(String name) {
-        return moment.findings().stream().anyMatch(finding -> switch (finding) {
-            case SentinelFinding.Disagree it -> it.master().equals(name);
-            case SentinelFinding.NameUsedTwice it -> it.master().equals(name);
-            case SentinelFinding.MasterIsReplica it -> it.master().equals(name);
-            default -> false;
-        });
+    /** Whether a Sentinel names a replica, one of two masters, or an address without a server. */
+    private boolean misleadsClients(MasterReport named) {
+        String name = named.name();
+        NodeId server = AddressId.of(named.instance().address());
+        DeploymentSnapshot now = moment.snapshot();
+        List<NodeId> masters = now.topology().masters().stream()
+                .map(ClusterNode::id)
+                .filter(now::answers)
+                .toList();
+        return !masters.equals(List.of(server))
+                && moment.findings().stream().anyMatch(finding -> switch (finding) {
+                    case SentinelFinding.MasterDown it ->
+                        it.server().equals(server)
+                                && now.topology().node(server).isEmpty();
+                    case SentinelFinding.Disagree it -> it.master().equals(name);
+                    case SentinelFinding.NameUsedTwice it -> it.master().equals(name);
+                    case SentinelFinding.MasterIsReplica it -> it.master().equals(name);
+                    default -> false;
+                });
     }
 
     private String nameOf(MasterReport master) {

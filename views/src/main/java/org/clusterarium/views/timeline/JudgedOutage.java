@@ -16,6 +16,10 @@ final class JudgedOutage {
     /** A verdict comes up to this much later than the step of the story that tells the same. */
     private static final long VERDICT_LAG_MICROS = 3_000_000;
 
+    /** The phases of a failover before anything has changed. */
+    private static final Set<Phase.Kind> ATTEMPTS =
+            Set.of(Phase.Kind.SUSPECTED, Phase.Kind.FAILED, Phase.Kind.ELECTION, Phase.Kind.STUCK);
+
     private static final int MAX_OUTAGES = 20;
     private static final long OPEN = Long.MAX_VALUE;
 
@@ -121,9 +125,11 @@ final class JudgedOutage {
         boolean beganSilent = troubles.stream()
                 .anyMatch(phase ->
                         phase.kind() == Phase.Kind.SILENT && Math.abs(phase.fromMicros() - from) <= VERDICT_LAG_MICROS);
-        // Sentinels suspect a replica that they name only after 20 s. The outage goes on meanwhile.
-        boolean beganUntold = troubles.stream().allMatch(phase -> phase.fromMicros() > from + VERDICT_LAG_MICROS);
-        Predicate<Phase> isUnrelated = phase -> beganUntold && phase.kind() == Phase.Kind.SUSPECTED
+        // Sentinels suspect a replica that they name only after 20 s, and each new attempt begins a story
+        boolean beganUntold = troubles.stream()
+                .limit(1)
+                .allMatch(first -> ATTEMPTS.contains(first.kind()) && first.fromMicros() > from + VERDICT_LAG_MICROS);
+        Predicate<Phase> isUnrelated = phase -> beganUntold && ATTEMPTS.contains(phase.kind())
                 || isLaterSilence(phase, from) && !(beganSilent && phase.kind() == Phase.Kind.SILENT);
         // beside a phase that tells the outage, a short overlap is only the lag of the verdict
         boolean isTold = troubles.stream()

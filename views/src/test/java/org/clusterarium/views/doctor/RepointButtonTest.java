@@ -3,13 +3,20 @@ package org.clusterarium.views.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -120,5 +127,24 @@ class RepointButtonTest {
                 master.isEmpty() ? NodeFlag.MASTER : NodeFlag.REPLICA,
                 master,
                 SlotSet.EMPTY);
+    }
+
+    @Test
+    void aNamedReplicaThatHasRestartedWithOlderDataIsNotPromoted() {
+        ClusterNode named = server(2, Optional.of(REPLICA.id()));
+        ClusterTopology loop = new ClusterTopology(Shape.REPLICATION, List.of(named, REPLICA));
+        Map<NodeId, ServerState> facts = Map.of(named.id(), withKeys(named, 200), REPLICA.id(), withKeys(REPLICA, 270));
+        ClusterObservation seen =
+                new ClusterObservation(List.of(new NodeView(named.id(), loop)), Map.of(), facts, Map.of(), Map.of());
+
+        assertThat(new FindingActions(loop, Optional.of(seen))
+                        .of(new SentinelFinding.MasterIsReplica("shop", named.id(), named.id())))
+                .contains(new FindingAction.Command(REPLICA.id(), "REPLICAOF NO ONE", ""));
+    }
+
+    private static ServerState withKeys(ClusterNode server, long keys) {
+        NodeStatus status = new NodeStatus(
+                server.id(), ProcessState.UNKNOWN, true, 1, keys, 0, 0, 0, OptionalLong.empty(), true, "", false);
+        return new ServerState(Optional.empty(), Optional.empty(), Optional.of(status), false);
     }
 }

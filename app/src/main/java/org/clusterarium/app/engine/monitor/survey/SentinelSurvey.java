@@ -55,6 +55,9 @@ public final class SentinelSurvey {
     /** The questions whose answers were not prompt, and have not been used yet. */
     private final Map<String, CompletableFuture<Optional<SentinelReport>>> pending = new ConcurrentHashMap<>();
 
+    /** The dead Sentinels that the others have forgotten, and that the reports still contain. */
+    private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
+
     private final LongSupplier nowMicros;
 
     /**
@@ -203,17 +206,34 @@ public final class SentinelSurvey {
                 && asPeersSeeIt.stream().allMatch(peer -> peer.pendingMillis() >= HANG_MILLIS);
     }
 
-    /** Removes the dead Sentinels that the living ones have listed before and list no longer, as after SENTINEL RESET. */
-    private static void removeForgotten(Map<String, SentinelReport> reports, SentinelReports before) {
-        Set<String> forgotten = listedByAnswering(before.all().stream()
+    /** Removes the dead Sentinels that the living ones have listed before and list no longer, as after SENTINEL RESET. Keeps those whose return can lose writes. */
+    private void removeForgotten(Map<String, SentinelReport> reports, SentinelReports before) {
+        forgotten.addAll(listedByAnswering(before.all().stream()
                 .filter(one -> Optional.ofNullable(reports.get(one.address().hostAndPort()))
                         .filter(SentinelReport::answers)
                         .isPresent())
-                .toList());
+                .toList()));
         forgotten.removeAll(listedByAnswering(reports.values()));
+        forgotten.removeIf(address -> Optional.ofNullable(reports.get(address))
+                .map(SentinelReport::answers)
+                .orElse(true));
+        SentinelReports now = new SentinelReports(List.copyOf(reports.values()));
         reports.values()
-                .removeIf(one ->
-                        !one.answers() && forgotten.contains(one.address().hostAndPort()));
+                .removeIf(one -> forgotten.contains(one.address().hostAndPort()) && !mayUndoPromotion(one, now));
+    }
+
+    /** Whether a dead Sentinel names a master that was replaced by hand, or may be soon. After a reset, the run id of a master stays empty until it answers. */
+    private static boolean mayUndoPromotion(SentinelReport dead, SentinelReports now) {
+        // as between SENTINEL REMOVE and MONITOR
+        boolean areOthersIdle = now.all().stream()
+                .filter(SentinelReport::answers)
+                .allMatch(one -> one.masters().isEmpty());
+        return dead.masters().stream()
+                .anyMatch(stale -> areOthersIdle
+                        || now.unableToCorrect(stale)
+                                .filter(present -> !present.namesSameServer(stale)
+                                        || present.instance().id().isEmpty())
+                                .isPresent());
     }
 
     private static Set<String> listedByAnswering(Collection<SentinelReport> reports) {

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.clusterarium.model.check.SentinelCheck;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationPace;
@@ -20,6 +23,7 @@ import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
@@ -52,12 +56,19 @@ class RepointedSentinelsTest {
                     () -> session.latest().sentinels().opinions(NAME).stream()
                             .allMatch(one -> one.master().settings().downAfterMillis() == 70_000));
             group.server(0).kill();
+            group.sentinels().getLast().kill();
+            List<RedisProcess> left = group.sentinels().subList(0, 2);
+            left.forEach(one -> one.send("SENTINEL", "RESET", NAME));
+            Await.until(
+                    "the reset is seen",
+                    () -> session.latest().sentinels().opinions(NAME).stream()
+                            .allMatch(one -> one.master().voters() == 1));
             group.server(1).send("REPLICAOF", "NO", "ONE");
             session.switchMode(ConnectionMode.OPERATE, "");
 
             run(session, picture -> SentinelPlanner.repoint(picture, NAME, promoted));
 
-            assertThat(group.sentinels()).allSatisfy(one -> {
+            assertThat(left).allSatisfy(one -> {
                 var master = one.send("SENTINEL", "MASTER", NAME).fields();
                 assertThat(master.get("port").text())
                         .contains(Integer.toString(group.server(1).address().port()));
@@ -66,7 +77,13 @@ class RepointedSentinelsTest {
             Await.until(
                     "the old master is no member",
                     () -> session.latest().topology().node(old).isEmpty()
-                            && session.troubles().isEmpty());
+                            && session.troubles().stream()
+                                    .noneMatch(trouble ->
+                                            AddressId.of(trouble.node()).equals(old)));
+            Await.until(
+                    "the forgotten Sentinel is reported",
+                    () -> SentinelCheck.check(session.latest().sentinels(), Optional.empty()).stream()
+                            .anyMatch(SentinelFinding.NamesOldMaster.class::isInstance));
 
             group.server(0).startAgain();
 
