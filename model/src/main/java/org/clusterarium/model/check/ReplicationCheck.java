@@ -56,8 +56,8 @@ public final class ReplicationCheck {
                 findings.add(new ReplicationFinding.ReplicaTooSmall(
                         replica.id(), master, own.maxMemoryBytes(), masterOrUnknown.usedMemoryBytes()));
             }
-            if (own.hasKeysMissingOn(masterOrUnknown)) {
-                findings.add(new ReplicationFinding.LastCopy(replica.id(), own.keys(), master));
+            if (own.hasKeysMissingOn(observation.factsOf(sourceOfData(master, merged)))) {
+                findings.add(new ReplicationFinding.LastCopy(replica.id(), own.keys(), sourceOfData(master, merged)));
             }
             if (!own.masterLinkUp()) {
                 if (!isLost(master, merged)) {
@@ -106,6 +106,16 @@ public final class ReplicationCheck {
         return isCopying
                 ? new ReplicationFinding.ReplicaCopies(replica, master, repeats.copies(), received)
                 : new ReplicationFinding.ReplicaLinkDown(replica, master);
+    }
+
+    /** The running master above the middle of a chain, whose data all will get; otherwise the server itself. */
+    private static NodeId sourceOfData(NodeId followed, ClusterTopology merged) {
+        return merged.mastersAbove(followed)
+                .flatMap(above -> merged.node(above).stream())
+                .filter(above -> above.isMaster() && above.isUsable())
+                .map(ClusterNode::id)
+                .findFirst()
+                .orElse(followed);
     }
 
     /** Whether the master lists a replica whose link is not up yet. A replica that fails to authenticate sometimes reports a sync too, but is not listed. */

@@ -75,7 +75,7 @@ final class WatchedServerCheck {
         if (reports.haveAllLeft(name, master.instance().address())) {
             return;
         }
-        if (isSilent(master.instance(), MasterReport::instance)) {
+        if (isSilent(master.instance(), MasterReport::instance) || hasNeverAnswered()) {
             findings.add(down(reports, name, master));
         } else if (isReplica(server) && !reports.isSwitching(name)) {
             NodeId actual = topology.node(server)
@@ -89,6 +89,18 @@ final class WatchedServerCheck {
                 findings.add(new SentinelFinding.MasterIsReplica(name, server, actual));
             }
         }
+    }
+
+    /** Whether the master replies neither to us nor to a Sentinel since a reset or a switch. Both empty its run id, and start the time of its silence again. */
+    private boolean hasNeverAnswered() {
+        NodeId server = idOf(master.instance());
+        return servers.isPresent()
+                && !answers(server)
+                && reports.opinions(name).stream()
+                        .map(one -> one.master().instance())
+                        .filter(seen -> idOf(seen).equals(server))
+                        .allMatch(seen ->
+                                seen.id().isEmpty() && !seen.isRefusing() && (!seen.isUsable() || seen.isOverdue()));
     }
 
     /** In an orderly failover the servers swap roles first. The leader learns of it with its next INFO, within a second. */

@@ -265,6 +265,7 @@ public enum PlanObstacle {
     LISTED_TWICE(
             "The Sentinels list one server twice, as {0} and {1}. A failover could make it its own replica. Reset the Sentinels first (sentinel reset)"),
     SENTINELS_FAIL_OVER("The Sentinels are failing {0} over. Wait until that has ended"),
+    SENTINEL_HAS_SWITCHED("Sentinel {0} names {1} now. Discard this plan, and look at the findings again"),
     SENTINEL_USES_IP("Sentinel {0} may refuse the host name {1}. Connect to that server by its IP address"),
     NO_RESET_NOW(
             "{0} is down or failing over. If you reset the Sentinels now, they would stop the failover. Wait until it is over"),

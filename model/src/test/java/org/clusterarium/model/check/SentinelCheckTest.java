@@ -421,4 +421,19 @@ class SentinelCheckTest {
                 .hasAtLeastOneElementOfType(SentinelFinding.QuorumLost.class)
                 .doesNotHaveAnyElementsOfTypes(SentinelFinding.QuorumTooHigh.class);
     }
+
+    @Test
+    void aDeadMasterIsDownAtOnceAfterASwitchOrAReset() {
+        SentinelReport one = new Sentinels(1).quorum(1).reports().all().getFirst();
+        InstanceReport fresh =
+                new InstanceReport(Sentinels.server(1), "", Set.of("master", "disconnected"), 200, 200, 200);
+        MasterReport master = new MasterReport(
+                NAME, fresh, one.masters().getFirst().settings(), 1, "", 0, false, List.of(), List.of());
+        SentinelReports reports = new SentinelReports(List.of(one.with(List.of(master))));
+
+        assertThat(SentinelCheck.check(reports, Optional.of(servers(Sentinels.server(2), NodeFlag.MASTER))))
+                .hasAtLeastOneElementOfType(SentinelFinding.MasterDown.class);
+        assertThat(SentinelCheck.check(reports, Optional.of(servers(Sentinels.server(1), NodeFlag.MASTER))))
+                .doesNotHaveAnyElementsOfTypes(SentinelFinding.MasterDown.class);
+    }
 }

@@ -62,6 +62,7 @@ public final class Preflight {
         requireNoRestart(servers.gateway(), plan, now);
         if (!now.has(Capability.BUS)) {
             SentinelGuard.require(servers.gateway(), plan, now);
+            SentinelGuard.requireNoSwitch(servers.gateway(), plan);
         }
         if (plan.steps().stream().anyMatch(PlanStep.OfSentinels.class::isInstance)
                 && !options.accepted().contains(PlanObstacle.SERVER_FORGOTTEN)) {

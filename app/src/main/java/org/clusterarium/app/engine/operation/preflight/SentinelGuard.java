@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.operation.preflight;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.SentinelFinder;
@@ -117,9 +118,7 @@ final class SentinelGuard {
         for (PlanStep step : plan.steps()) {
             if (step instanceof SentinelStep.Reset reset) {
                 NodeReply replicas = gateway.ask(reset.sentinel(), NodeCommand.of("SENTINEL", "SLAVES", reset.name()));
-                NodeReply master = gateway.ask(
-                        reset.sentinel(), NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", reset.name()));
-                List<String> lost = SentinelReplyParser.address(master).stream()
+                List<String> lost = namedMaster(gateway, reset.sentinel(), reset.name()).stream()
                         .flatMap(present -> SentinelReplyParser.replicas(replicas).stream()
                                 .filter(replica -> replica.mayReturnAsMaster(present)))
                         .map(replica -> replica.instance().address().hostAndPort())
@@ -129,5 +128,28 @@ final class SentinelGuard {
                 }
             }
         }
+    }
+
+    /** @throws RefusedException if a plan points Sentinels at another master, and one has switched since. REMOVE would delete the epoch of its failover. */
+    static void requireNoSwitch(ClusterGateway gateway, Plan plan) {
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof SentinelStep.Remove remove
+                    && plan.repointedMaster().isPresent()) {
+                namedMaster(gateway, remove.sentinel(), remove.name())
+                        .map(NodeAddress::hostAndPort)
+                        .filter(now -> !now.equals(remove.master().hostAndPort()))
+                        .ifPresent(now -> {
+                            throw new RefusedException(
+                                    PlanObstacle.SENTINEL_HAS_SWITCHED,
+                                    remove.sentinel().hostAndPort(),
+                                    now);
+                        });
+            }
+        }
+    }
+
+    private static Optional<NodeAddress> namedMaster(ClusterGateway gateway, NodeAddress sentinel, String name) {
+        return SentinelReplyParser.address(
+                gateway.ask(sentinel, NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name)));
     }
 }

@@ -1,13 +1,14 @@
 package org.clusterarium.app.engine.monitor.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.clusterarium.app.engine.monitor.remote.ResetSentinelsTest.picture;
 import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.clusterarium.model.check.SentinelCheck;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.StatusLight;
@@ -15,8 +16,6 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
-import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.plan.SentinelPlanner;
@@ -66,7 +65,8 @@ class RepointedSentinelsTest {
             group.server(1).send("REPLICAOF", "NO", "ONE");
             session.switchMode(ConnectionMode.OPERATE, "");
 
-            run(session, picture -> SentinelPlanner.repoint(picture, NAME, promoted));
+            Plan repoint = SentinelPlanner.repoint(picture(session), NAME, promoted);
+            run(session, repoint);
 
             assertThat(left).allSatisfy(one -> {
                 var master = one.send("SENTINEL", "MASTER", NAME).fields();
@@ -90,22 +90,15 @@ class RepointedSentinelsTest {
             Await.until(
                     "the split brain is seen",
                     () -> session.latest().answers(old) && StatusLight.isSplit(session.latest()));
-            run(session, picture -> ReplicatePlanner.plan(picture, old, Optional.of(promoted)));
+            assertThatThrownBy(() -> run(session, repoint)).hasMessageContaining("Discard this plan");
+            run(session, ReplicatePlanner.plan(picture(session), old, Optional.of(promoted)));
             assertThat(group.server(0).ask("INFO", "replication")).contains("master_link_status:up");
         }
     }
 
-    private static void run(RemoteSession session, Function<ClusterPicture, Plan> planner) {
-        ClusterSurvey survey = session.inspection()
-                .orElseThrow()
-                .survey(Set.of())
-                .toCompletableFuture()
-                .join();
+    private static void run(RemoteSession session, Plan plan) {
         Operations operations = session.operations().orElseThrow();
-        operations
-                .start(planner.apply(survey.picture()), OperationPace.FULL)
-                .toCompletableFuture()
-                .join();
+        operations.start(plan, OperationPace.FULL).toCompletableFuture().join();
         Await.until(
                 "the plan has ended",
                 () -> Set.of(OperationPhase.DONE, OperationPhase.FAILED)

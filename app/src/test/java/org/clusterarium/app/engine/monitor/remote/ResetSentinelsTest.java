@@ -101,7 +101,7 @@ class ResetSentinelsTest {
         return FailoverPlanner.plan(picture(session), new FailoverRequest(master, Optional.of(replica), false));
     }
 
-    private static ClusterPicture picture(RemoteSession session) {
+    static ClusterPicture picture(RemoteSession session) {
         return session.inspection()
                 .orElseThrow()
                 .survey(Set.of())
