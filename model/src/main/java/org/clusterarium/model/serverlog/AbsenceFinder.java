@@ -197,17 +197,27 @@ final class AbsenceFinder {
         if (absence != null
                 && absence.witnesses.contains(entry.by())
                 && !startsOnlyLater(absence, entry)
-                && !isReportedAgain(server, entry)) {
+                && !isContradicted(absence, entry)) {
             onAnswer(server, entry);
         }
     }
 
-    /** Whether a Sentinel takes back its -sdown at once. It can log that line about a server that is dead. */
-    private boolean isReportedAgain(Identity server, Entry withdrawal) {
-        return entries.of(withdrawal.by(), withdrawal.micros() + 1, withdrawal.micros() + ECHO_MICROS)
+    /** Whether other lines speak against a -sdown. Sentinels of Redis 6.2 and 8.8 were seen to log it a second after their master had died. */
+    private boolean isContradicted(Absence absence, Entry withdrawal) {
+        long micros = withdrawal.micros();
+        boolean startsSoon = entries.of(absence.server, micros, micros + ECHO_MICROS)
+                .limit(1)
+                .anyMatch(next -> next.is(RemarkKind.STARTING));
+        boolean isBrief = suspects(withdrawal.by(), absence.server, micros - Entries.SECOND, micros);
+        return isBrief && (startsSoon || absence.hasProcessEnded() && absence.restart == null)
+                || suspects(withdrawal.by(), absence.server, micros + 1, micros + ECHO_MICROS);
+    }
+
+    private boolean suspects(Identity sentinel, Identity server, long fromMicros, long toMicros) {
+        return entries.of(sentinel, fromMicros, toMicros)
                 .map(Entry::remark)
-                .anyMatch(later ->
-                        later.isEvent("+sdown") && identities.subjectOf(later).equals(Optional.of(server)));
+                .anyMatch(line ->
+                        line.isEvent("+sdown") && identities.subjectOf(line).equals(Optional.of(server)));
     }
 
     /** Whether the server's own log proves that it was still down at this line. A Sentinel can withdraw its report about a server that has just shut down. */

@@ -156,12 +156,12 @@ final class Failovers {
         if (ended.isPresent()
                 && ended.getAsLong() <= micros
                 && (report == null || ended.getAsLong() <= report.micros())) {
-            // also if the master was back before that line: the promotion may have come earlier still
+            // an earlier return of the master does not lower the bound: it may have come back as a replica
             boolean isBound = promotion.isToldBySentinel();
             draft.notes.add(Claim.of(
                     isBound ? Kind.WRITES_STOPPED_AT_MOST : Kind.WRITES_STOPPED,
                     absence.server,
-                    Math.min(micros, absence.endMicros()) - ended.getAsLong()));
+                    (isBound ? micros : Math.min(micros, absence.endMicros())) - ended.getAsLong()));
         } else if (report != null && report.micros() <= micros) {
             draft.notes.add(Claim.of(Kind.BEGINNING_UNKNOWN, absence.server, micros - report.micros()));
         }
