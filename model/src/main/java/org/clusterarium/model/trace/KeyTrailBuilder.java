@@ -29,6 +29,8 @@ final class KeyTrailBuilder {
     private Optional<NodeId> expectedMaster = Optional.empty();
     /** Whether that master is a new one, or has restarted. Otherwise only another client can have changed the key. */
     private boolean isAtRisk;
+    /** Whether another client has changed the key since. No failure can lose the write then. */
+    private boolean isOverwritten;
 
     private long lastFaultMicros = Long.MIN_VALUE;
     private long lastEventMicros = Long.MIN_VALUE;
@@ -70,7 +72,7 @@ final class KeyTrailBuilder {
     private void replaceMaster(NodeId former, NodeId successor) {
         if (expectedMaster.equals(Optional.of(former))) {
             expectedMaster = Optional.of(successor);
-            isAtRisk = true;
+            isAtRisk = !isOverwritten;
         }
     }
 
@@ -114,6 +116,7 @@ final class KeyTrailBuilder {
         loss = Optional.empty();
         expectedMaster = Optional.of(command.node());
         isAtRisk = false;
+        isOverwritten = false;
         recordValue(command.node(), value, command.timeMicros(), Optional.empty());
     }
 
@@ -134,6 +137,8 @@ final class KeyTrailBuilder {
     }
 
     private void checkForLoss(KeyCopy own, KeyCopies seen, long lostMicros) {
+        isOverwritten = !isAtRisk
+                && seen.copies().stream().noneMatch(copy -> copy.master().isEmpty() && isWritten(copy));
         if (isWritten(own)) {
             isAtRisk = false;
             loss = Optional.empty();

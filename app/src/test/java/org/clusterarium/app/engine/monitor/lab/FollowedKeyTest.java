@@ -111,6 +111,18 @@ class FollowedKeyTest {
     }
 
     @Test
+    void aWriteThatAnotherClientHasOverwrittenIsNotLost() {
+        KeyClient.send(lab, "SET hello 3");
+        watch(1);
+        play("redis-cli -h {1.ip} -p {1.port} mset hello 99\nwait 2");
+
+        lab.inject(new Fault.KillHost("host01"));
+
+        assertThat(watch(8)).noneMatch(sentence -> sentence.contains("is lost"));
+        assertThat(tags()).containsEntry("A2", "hello = 99");
+    }
+
+    @Test
     void theReasonOfALossStaysWhenTheOldMasterLeadsAgain() {
         lab.inject(new Fault.Partition(List.of("host01")));
         lab.runFor(1);
