@@ -54,7 +54,7 @@ final class PictureView extends StackPane {
     private final HBox pair;
     private final VBox pictures;
     private final SectionsView tables;
-    private final Label writeCounts = Parts.label("", "write-counts");
+    private final Label writeCounts = Parts.paragraph("", "write-counts");
     private final Subscription updates;
     private Optional<OtherFutureView> other = Optional.empty();
 

@@ -29,7 +29,12 @@ public record Mark(long timeMicros, MarkKind kind, NodeId lane, Optional<NodeId>
         boolean isRemoval = kind == MarkKind.KILLED
                 && isGone(timeline.snapshotAt(Long.MAX_VALUE))
                 && timeline.events(timeMicros - NEAR_MICROS, timeMicros + NEAR_MICROS).stream()
-                        .noneMatch(TraceEvent.FaultInjected.class::isInstance);
+                        .noneMatch(TraceEvent.FaultInjected.class::isInstance)
+                // on a busy machine, a killed process can take longer than that to end
+                && timeline.events(timeMicros + 1, Long.MAX_VALUE).stream()
+                        .noneMatch(later -> later instanceof TraceEvent.ProcessChanged change
+                                && change.node().equals(lane)
+                                && !change.state().isHalted());
         return isRemoval ? new Mark(timeMicros, MarkKind.REMOVED, lane, other, detail) : this;
     }
 
