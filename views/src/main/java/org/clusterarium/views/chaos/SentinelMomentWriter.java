@@ -132,17 +132,19 @@ final class SentinelMomentWriter {
                 .flatMap(master -> reports.demoting(master.address()).stream())
                 .max(Comparator.comparingLong(MasterReport::configEpoch)
                         .thenComparing(report -> report.failoverState().isEmpty()))
-                .map(kept -> demotion(kept, names))
+                .map(kept -> demotion(kept, reports, names))
                 // after SENTINEL RESET or REMOVE, they no longer know a master that was down
                 .orElse(messages.get("moment.group.split.unknown"));
     }
 
-    /** Empty for the report of a leader, which lists the old master until its failover ends. */
-    private String demotion(MasterReport kept, NodeNames names) {
+    /** Empty while a Sentinel replaces this master: the reports list it until the failover ends. */
+    private String demotion(MasterReport kept, SentinelReports reports, NodeNames names) {
         String key = kept.configEpoch() > 0 ? "moment.group.split.next" : "moment.group.split.named";
-        return kept.failoverState().isEmpty()
-                ? messages.get(key, names.of(AddressId.of(kept.instance().address())))
-                : "";
+        boolean stays = reports.opinions(kept.name()).stream()
+                .map(SentinelReports.Opinion::master)
+                .filter(kept::namesSameServer)
+                .allMatch(one -> one.failoverState().isEmpty());
+        return stays ? messages.get(key, names.of(AddressId.of(kept.instance().address()))) : "";
     }
 
     /** Names of the masters that answer, or of all servers that do not. */

@@ -74,7 +74,8 @@ final class JudgedOutage {
     /** Returns the phases with the latest outage, and with each one that reaches into their incident. */
     List<Phase> overlay(List<Phase> phases) {
         List<Phase> troubles = phases.stream().filter(JudgedOutage::isTrouble).toList();
-        List<Phase> all = phases.stream().map(this::withoutFalseCalm).toList();
+        List<Phase> all =
+                withEndOfAttempt(phases).stream().map(this::withoutFalseCalm).toList();
         for (Phase outage : outages) {
             if (outage == outages.getLast()
                     || outage.toMicros() > phases.getFirst().toMicros()) {
@@ -85,7 +86,38 @@ final class JudgedOutage {
                         Math.min(phases.getLast().toMicros(), outage.toMicros()));
             }
         }
-        return withNamedGaps(withUnknown(all, phases.getLast().toMicros()));
+        return withNamedGaps(
+                withUnknown(withoutLateAttempts(all), phases.getLast().toMicros()));
+    }
+
+    /** Ends a failover that gets nowhere together with its outage. No event ends it if a person has repaired the servers. */
+    private List<Phase> withEndOfAttempt(List<Phase> phases) {
+        Phase last = phases.getLast();
+        long end = outages.isEmpty() ? OPEN : outages.getLast().toMicros();
+        if (!ATTEMPTS.contains(last.kind()) || end <= last.fromMicros() || end > last.toMicros() - VERDICT_LAG_MICROS) {
+            return phases;
+        }
+        List<Phase> all = new ArrayList<>(phases);
+        all.set(all.size() - 1, new Phase(last.kind(), last.fromMicros(), end));
+        all.add(new Phase(Phase.Kind.SERVED, end, last.toMicros()));
+        return all;
+    }
+
+    /** Lets an outage go on through the attempts that follow it, so that it shows its whole length. Sentinels suspect a replica that they name only after 20 s. */
+    private List<Phase> withoutLateAttempts(List<Phase> phases) {
+        List<Phase> all = new ArrayList<>();
+        for (Phase phase : phases) {
+            boolean goesOn = ATTEMPTS.contains(phase.kind())
+                    && outages.stream()
+                            .anyMatch(outage -> outage.fromMicros() < phase.fromMicros()
+                                    && phase.toMicros() - VERDICT_LAG_MICROS <= outage.toMicros());
+            boolean followsOutage = !all.isEmpty() && all.getLast().kind() == Phase.Kind.OUTAGE;
+            all.add(
+                    followsOutage && (goesOn || phase.kind() == Phase.Kind.OUTAGE)
+                            ? new Phase(Phase.Kind.OUTAGE, all.removeLast().fromMicros(), phase.toMicros())
+                            : phase);
+        }
+        return all;
     }
 
     private List<Phase> withUnknown(List<Phase> phases, long endMicros) {
@@ -125,12 +157,8 @@ final class JudgedOutage {
         boolean beganSilent = troubles.stream()
                 .anyMatch(phase ->
                         phase.kind() == Phase.Kind.SILENT && Math.abs(phase.fromMicros() - from) <= VERDICT_LAG_MICROS);
-        // Sentinels suspect a replica that they name only after 20 s, and each new attempt begins a story
-        boolean beganUntold = troubles.stream()
-                .limit(1)
-                .allMatch(first -> ATTEMPTS.contains(first.kind()) && first.fromMicros() > from + VERDICT_LAG_MICROS);
-        Predicate<Phase> isUnrelated = phase -> beganUntold && ATTEMPTS.contains(phase.kind())
-                || isLaterSilence(phase, from) && !(beganSilent && phase.kind() == Phase.Kind.SILENT);
+        Predicate<Phase> isUnrelated =
+                phase -> isLaterSilence(phase, from) && !(beganSilent && phase.kind() == Phase.Kind.SILENT);
         // beside a phase that tells the outage, a short overlap is only the lag of the verdict
         boolean isTold = troubles.stream()
                 .anyMatch(phase ->

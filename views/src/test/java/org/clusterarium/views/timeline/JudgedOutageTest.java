@@ -30,4 +30,19 @@ class JudgedOutageTest {
 
         assertThat(judged.overlay(phases)).isEqualTo(phases);
     }
+
+    @Test
+    void aStuckFailoverEndsWithItsOutage() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(10_000_000, HealthState.OUTAGE, () -> 10_000_000);
+        judged.note(60_000_000, HealthState.AT_RISK, () -> 10_000_000);
+
+        assertThat(judged.overlay(List.of(
+                        new Phase(Kind.BEFORE, 0, 10_000_000),
+                        new Phase(Kind.SILENT, 10_000_000, 12_000_000),
+                        new Phase(Kind.PROMOTED, 12_000_000, 42_000_000),
+                        new Phase(Kind.STUCK, 42_000_000, 90_000_000))))
+                .endsWith(
+                        new Phase(Kind.OUTAGE, 12_000_000, 60_000_000), new Phase(Kind.SERVED, 60_000_000, 90_000_000));
+    }
 }
