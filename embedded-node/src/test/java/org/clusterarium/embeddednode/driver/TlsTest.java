@@ -140,6 +140,16 @@ class TlsTest {
             await(() -> plain.call("DBSIZE").equals("1"), "not replicated");
             assertThat(cli(realTlsPort, certificates, "INFO", "replication")).contains("port=" + tlsPort);
 
+            // a takeover asks nobody for its epoch, so both must first have settled the collision of their first epochs
+            await(
+                    () -> cli(realTlsPort, certificates, "CLUSTER", "NODES").contains(" slave "),
+                    "not known as a replica");
+            String epoch = cli(realTlsPort, certificates, "CLUSTER", "INFO")
+                    .lines()
+                    .filter(line -> line.startsWith("cluster_current_epoch"))
+                    .findFirst()
+                    .orElseThrow();
+            await(() -> plain.call("CLUSTER", "INFO").contains(epoch), "another epoch");
             plain.call("CLUSTER", "FAILOVER", "TAKEOVER");
             await(() -> plain.call("SET", "k", "w").equals("OK"), "no takeover");
             await(() -> cli(realTlsPort, certificates, "ROLE").contains(tlsPort + "\nconnected"), "does not follow");
