@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.views.theme.Token;
 
@@ -74,8 +75,10 @@ final class JudgedOutage {
     /** Returns the phases with the latest outage, and with each one that reaches into their incident. */
     List<Phase> overlay(List<Phase> phases) {
         List<Phase> troubles = phases.stream().filter(JudgedOutage::isTrouble).toList();
-        List<Phase> all =
-                withEndOfAttempt(phases).stream().map(this::withoutFalseCalm).toList();
+        List<Phase> all = phases.stream()
+                .flatMap(this::endedWithOutage)
+                .map(this::withoutFalseCalm)
+                .toList();
         for (Phase outage : outages) {
             if (outage == outages.getLast()
                     || outage.toMicros() > phases.getFirst().toMicros()) {
@@ -91,16 +94,17 @@ final class JudgedOutage {
     }
 
     /** Ends a failover that gets nowhere together with its outage. No event ends it if a person has repaired the servers. */
-    private List<Phase> withEndOfAttempt(List<Phase> phases) {
-        Phase last = phases.getLast();
-        long end = outages.isEmpty() ? OPEN : outages.getLast().toMicros();
-        if (!ATTEMPTS.contains(last.kind()) || end <= last.fromMicros() || end > last.toMicros() - VERDICT_LAG_MICROS) {
-            return phases;
-        }
-        List<Phase> all = new ArrayList<>(phases);
-        all.set(all.size() - 1, new Phase(last.kind(), last.fromMicros(), end));
-        all.add(new Phase(Phase.Kind.SERVED, end, last.toMicros()));
-        return all;
+    private Stream<Phase> endedWithOutage(Phase phase) {
+        return outages.stream()
+                .map(Phase::toMicros)
+                .filter(end -> ATTEMPTS.contains(phase.kind())
+                        && phase.fromMicros() < end
+                        && end <= phase.toMicros() - VERDICT_LAG_MICROS)
+                .findFirst()
+                .map(end -> Stream.of(
+                        new Phase(phase.kind(), phase.fromMicros(), end),
+                        new Phase(Phase.Kind.SERVED, end, phase.toMicros())))
+                .orElseGet(() -> Stream.of(phase));
     }
 
     /** Lets an outage go on through the attempts that follow it, so that it shows its whole length. Sentinels suspect a replica that they name only after 20 s. */

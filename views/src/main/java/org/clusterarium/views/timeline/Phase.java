@@ -133,6 +133,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return ClientOutages.overlay(
                 withUntoldRecovery(withForgottenSuspects(withoutCutWaits(phases), steps, last), timeline).stream()
                         .flatMap(phase -> SentinelResets.interrupt(phase, steps, timeline).stream())
+                        .flatMap(phase -> SentinelResets.untilRepointed(phase, steps, timeline).stream())
                         .map(phase -> phase.unlessOnlyReplicas(steps, timeline))
                         .toList(),
                 interruptions);

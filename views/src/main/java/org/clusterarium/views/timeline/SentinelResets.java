@@ -57,6 +57,23 @@ final class SentinelResets {
         return parts;
     }
 
+    /** Ends a stuck failover where Sentinels are pointed at another master that takes writes. Returns other phases as they are. */
+    static List<Phase> untilRepointed(Phase phase, List<StoryStep> steps, Timeline timeline) {
+        List<Phase> parts = new ArrayList<>(List.of(phase));
+        Set<NodeId> dropped = new HashSet<>();
+        for (StoryStep step : phase.kind() == Phase.Kind.STUCK ? steps : List.<StoryStep>of()) {
+            if (is(step, "-monitor")) {
+                Phase.lostNode(step).ifPresent(dropped::add);
+            } else if (is(step, "+monitor") && !dropped.isEmpty()) {
+                Phase.lostNode(step)
+                        .filter(master -> !dropped.contains(master)
+                                && timeline.snapshotAt(step.timeMicros()).acceptsWrites(master))
+                        .ifPresent(master -> begin(parts, Phase.Kind.SERVED, step.timeMicros()));
+            }
+        }
+        return parts;
+    }
+
     private static boolean hasLostMaster(DeploymentSnapshot then) {
         return then.nodes().keySet().stream().anyMatch(then::isLostMaster);
     }

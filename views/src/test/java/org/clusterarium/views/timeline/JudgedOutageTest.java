@@ -41,8 +41,9 @@ class JudgedOutageTest {
                         new Phase(Kind.BEFORE, 0, 10_000_000),
                         new Phase(Kind.SILENT, 10_000_000, 12_000_000),
                         new Phase(Kind.PROMOTED, 12_000_000, 42_000_000),
-                        new Phase(Kind.STUCK, 42_000_000, 90_000_000))))
-                .endsWith(
+                        new Phase(Kind.STUCK, 42_000_000, 90_000_000),
+                        new Phase(Kind.ANSWERS, 90_000_000, 95_000_000))))
+                .containsSequence(
                         new Phase(Kind.OUTAGE, 12_000_000, 60_000_000), new Phase(Kind.SERVED, 60_000_000, 90_000_000));
     }
 }
