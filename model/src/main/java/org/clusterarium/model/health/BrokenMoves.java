@@ -166,7 +166,12 @@ final class BrokenMoves {
     }
 
     /** Adds to the findings of the present what no survey has disproved yet: the outage under repair, or the doubt after an outage. */
-    void addTo(List<Finding> findings) {
+    void addTo(List<Finding> findings, ClusterTopology now) {
+        // a long move can settle these slots long before it ends
+        findings.removeIf(finding -> isWithOwner(finding, now));
+        unreadable = unreadable.stream()
+                .filter(finding -> !isWithOwner(finding, now))
+                .toList();
         findings.replaceAll(
                 finding -> finding instanceof SlotFinding.KeysHidden hidden && hiddenCopies.containsKey(hidden.node())
                         ? new SlotFinding.CopiesHidden(hidden.node(), hidden.keys())
@@ -182,6 +187,12 @@ final class BrokenMoves {
                 && findings.stream().noneMatch(finding -> finding.state() == HealthState.OUTAGE)) {
             findings.addFirst(new SlotFinding.KeysUnchecked(slots));
         }
+    }
+
+    /** Whether the master that holds stranded keys has got all their slots since, so that clients read them there. */
+    private static boolean isWithOwner(Finding finding, ClusterTopology now) {
+        return finding instanceof SlotFinding.KeysStranded stranded
+                && stranded.slots().minus(now.slotsOf(stranded.node())).isEmpty();
     }
 
     private static boolean movesKeys(Plan plan) {

@@ -186,7 +186,7 @@ public final class HealthJudge {
         List<Finding> findings = HealthRules.findings(evidence);
         return () -> {
             if (isPresent) {
-                remember(findings, now.timeMicros());
+                remember(findings, now);
             } else {
                 recall(findings, now, deployment);
             }
@@ -205,14 +205,14 @@ public final class HealthJudge {
         };
     }
 
-    private void remember(List<Finding> findings, long micros) {
+    private void remember(List<Finding> findings, DeploymentSnapshot now) {
         if (lastSurvey.isEmpty()) {
             strayKeys.stream().filter(known -> !findings.contains(known)).forEach(findings::add);
         }
-        brokenMoves.addTo(findings);
+        brokenMoves.addTo(findings, now.topology());
         // polls alone do not show that a risk has ended
         if (hasSurveyed) {
-            remembered.note(micros, findings);
+            remembered.note(now.timeMicros(), findings);
         }
     }
 

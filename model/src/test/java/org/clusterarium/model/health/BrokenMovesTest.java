@@ -1,0 +1,29 @@
+package org.clusterarium.model.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.plan.Clusters;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.junit.jupiter.api.Test;
+
+class BrokenMovesTest {
+    @Test
+    void keysAreStrandedOnlyUntilTheirMasterOwnsAllTheirSlots() {
+        ClusterTopology now = Clusters.fresh(3, 0, 1);
+        ClusterNode holder = now.masters().getFirst();
+        ClusterNode other = now.masters().getLast();
+        Finding settled = new SlotFinding.KeysStranded(holder.id(), other.id(), holder.slots(), 9);
+        Finding partly = new SlotFinding.KeysStranded(
+                holder.id(), other.id(), holder.slots().plus(other.slots()), 9);
+        List<Finding> findings = new ArrayList<>(List.of(settled, partly));
+
+        new BrokenMoves().addTo(findings, now);
+
+        assertThat(findings).containsExactly(partly);
+    }
+}
