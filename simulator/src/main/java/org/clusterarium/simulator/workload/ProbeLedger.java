@@ -72,6 +72,9 @@ public final class ProbeLedger {
 
     private boolean isLostCountKnown;
 
+    /** By slot, the acknowledged numbers of keys that a check did not find. A broken move hides keys only until it goes on. */
+    private final Map<Integer, long[]> missing = new HashMap<>();
+
     /**
      * A write was acknowledged.
      *
@@ -80,6 +83,8 @@ public final class ProbeLedger {
      */
     public synchronized void acknowledged(int slot, long number, long replaced, String node, long timeMicros) {
         acknowledged++;
+        restoreIfFound(slot, replaced);
+        missing.remove(slot);
         lost += forgetAbove(slot, replaced);
         remember(slot, number);
         lastAckMicros.merge(node, timeMicros, Math::max);
@@ -185,7 +190,21 @@ public final class ProbeLedger {
 
     /** The final check found this number in the slot's key, 0 if the key is gone. */
     public synchronized void found(int slot, long number) {
+        restoreIfFound(slot, number);
+        if (number == 0 && newest(slot) > 0) {
+            missing.put(slot, Arrays.copyOfRange(recentNumbers, slot * REMEMBERED, (slot + 1) * REMEMBERED));
+        }
         lost += forgetAbove(slot, number);
+    }
+
+    /** Takes back the losses of a missing key that is there again. Other keys have probably returned with it, so a new check is due. */
+    private void restoreIfFound(int slot, long number) {
+        long[] numbers = number > 0 ? missing.remove(slot) : null;
+        if (numbers != null && Arrays.stream(numbers).anyMatch(known -> known == number)) {
+            System.arraycopy(numbers, 0, recentNumbers, slot * REMEMBERED, REMEMBERED);
+            lost -= Arrays.stream(numbers).filter(known -> known > 0).count();
+            isLostCountKnown = false;
+        }
     }
 
     /** Every slot was checked: the number of lost writes is known until the next outage begins. */
