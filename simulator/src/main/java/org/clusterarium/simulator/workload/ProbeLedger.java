@@ -197,6 +197,11 @@ public final class ProbeLedger {
         lost += forgetAbove(slot, number);
     }
 
+    /** Whether a check did not find the slot's key, so that the next one must look again. */
+    synchronized boolean isMissing(int slot) {
+        return missing.containsKey(slot);
+    }
+
     /** Takes back the losses of a missing key that is there again. Other keys have probably returned with it, so a new check is due. */
     private void restoreIfFound(int slot, long number) {
         long[] numbers = number > 0 ? missing.remove(slot) : null;

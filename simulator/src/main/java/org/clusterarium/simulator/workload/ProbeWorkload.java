@@ -280,7 +280,7 @@ public final class ProbeWorkload implements AutoCloseable {
         AtomicInteger unread = new AtomicInteger();
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
             long newest = ledger.newest(slot);
-            if (newest == 0) {
+            if (newest == 0 && !ledger.isMissing(slot)) {
                 continue;
             }
             permits.acquire();
