@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -109,9 +110,11 @@ class RequiredRightsTest {
         Object[] values = new Object[parts.length];
         Arrays.setAll(
                 values,
-                i -> parts[i].getGenericType() instanceof ParameterizedType list
-                        ? List.of(value((Class<?>) list.getActualTypeArguments()[0], i))
-                        : value(parts[i].getType(), i));
+                i -> parts[i].getType() == Optional.class
+                        ? Optional.empty()
+                        : parts[i].getGenericType() instanceof ParameterizedType list
+                                ? List.of(value((Class<?>) list.getActualTypeArguments()[0], i))
+                                : value(parts[i].getType(), i));
         try {
             return type.getConstructor(
                             Stream.of(parts).map(RecordComponent::getType).toArray(Class<?>[]::new))
