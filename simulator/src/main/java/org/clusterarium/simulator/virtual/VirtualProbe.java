@@ -5,11 +5,14 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -282,6 +285,7 @@ final class VirtualProbe {
     CompletableFuture<ProbeReport> verify(ClusterGateway reader, long sinceMicros) {
         BitSet unread = new BitSet();
         long askedMicros = simulation.nowMicros();
+        Set<NodeAddress> masters = setup.hasSlots() ? slotsByNode().keySet() : Set.of();
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
             int asked = slot;
             NodeAddress owner = owners[slot];
@@ -289,7 +293,7 @@ final class VirtualProbe {
                 unread.set(slot);
             } else if (acknowledgedMicros[slot] >= sinceMicros) {
                 unread.set(slot);
-                reader.send(owner, NodeCommand.of("GET", ProbeKeys.key(slot))).thenAccept(reply -> {
+                read(reader, slot, owner, masters, reply -> {
                     if (isValue(reply)) {
                         unread.clear(asked);
                         // ignore the read if a write was acknowledged meanwhile:
@@ -311,6 +315,37 @@ final class VirtualProbe {
             }
         });
         return done;
+    }
+
+    /** Reads the key of a slot. Gives no reply if it is missing while another master has keys of the slot: a broken move may hide it there. */
+    private static void read(
+            ClusterGateway reader,
+            int slot,
+            NodeAddress owner,
+            Set<NodeAddress> masters,
+            Consumer<NodeReply> listener) {
+        NodeCommand get = NodeCommand.of("GET", ProbeKeys.key(slot));
+        reader.send(owner, get).thenAccept(reply -> {
+            if (reply instanceof NodeReply.Nil && masters.size() > 1) {
+                List<NodeAddress> others =
+                        masters.stream().filter(master -> !master.equals(owner)).toList();
+                // a repair may have brought the key back meanwhile
+                ifEmptyAt(reader, slot, others, () -> reader.send(owner, get).thenAccept(listener));
+            } else {
+                listener.accept(reply);
+            }
+        });
+    }
+
+    /** Runs the action when all these masters have answered that they have no key of the slot. */
+    private static void ifEmptyAt(ClusterGateway reader, int slot, List<NodeAddress> masters, Runnable action) {
+        NodeCommand count = NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot));
+        Set<NodeAddress> awaited = new HashSet<>(masters);
+        masters.forEach(master -> reader.send(master, count).thenAccept(keys -> {
+            if (keys.equals(new NodeReply.Int(0)) && awaited.remove(master) && awaited.isEmpty()) {
+                action.run();
+            }
+        }));
     }
 
     private static boolean isValue(NodeReply reply) {

@@ -3,6 +3,7 @@ package org.clusterarium.simulator.workload;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -23,6 +24,7 @@ final class ProbeClient implements AutoCloseable {
     private final ProbeRoutes routes;
     private final ProbeConnections connections;
     private final SlotLookup lookup;
+    private final boolean isCluster;
 
     /** One command to the node that serves a slot. */
     interface SlotCommand extends Function<RedisAsyncCommands<String, String>, CompletionStage<String>> {}
@@ -40,8 +42,10 @@ final class ProbeClient implements AutoCloseable {
         this(seeds, SlotLookup.inCluster(), new ProbeOptions(1, timeout.toMillis(), any -> true));
     }
 
+    /** @param seeds nodes of a cluster; none for other deployments */
     ProbeClient(List<NodeAddress> seeds, SlotLookup lookup, ProbeOptions options) {
         this.lookup = lookup;
+        this.isCluster = !seeds.isEmpty();
         this.routes =
                 new ProbeRoutes(seeds.stream().map(NodeAddress::hostAndPort).toList());
         this.connections = new ProbeConnections(options);
@@ -76,6 +80,35 @@ final class ProbeClient implements AutoCloseable {
         } else {
             listen(connections.send(node, command), node, slot, command, listener, 0);
         }
+    }
+
+    /** Reads a key. Fails if it is missing while another master has keys of its slot: a broken move may hide it there. */
+    void read(int slot, String key, Listener listener) {
+        SlotCommand get = commands -> commands.get(key);
+        send(slot, get, (node, value, failure) -> {
+            if (value != null || failure != null || !isCluster) {
+                listener.answered(node, value, failure);
+                return;
+            }
+            hasKeysElsewhere(slot, node).exceptionally(unanswered -> true).thenAccept(mayBeHidden -> {
+                if (mayBeHidden) {
+                    listener.answered(node, null, new IllegalStateException("Another master may have " + key));
+                } else {
+                    // a repair may have brought the key back meanwhile
+                    send(slot, get, listener);
+                }
+            });
+        });
+    }
+
+    private CompletionStage<Boolean> hasKeysElsewhere(int slot, String owner) {
+        SlotCommand count = commands -> commands.clusterCountKeysInSlot(slot).thenApply(String::valueOf);
+        return routes.masters().stream()
+                .filter(master -> !master.equals(owner))
+                .map(master -> connections.send(master, count).thenApply(keys -> !keys.equals("0")))
+                .reduce(
+                        CompletableFuture.completedStage(false),
+                        (one, other) -> one.thenCombine(other, Boolean::logicalOr));
     }
 
     private void listen(

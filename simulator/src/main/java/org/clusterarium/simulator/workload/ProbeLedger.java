@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the probe's acknowledged, refused and lost writes, and the outages. Every write of a slot carries a larger number than the one before and returns the
- * number it replaced; a returned number below one that was acknowledged shows that acknowledged writes were lost.
+ * number it replaced; a returned number below one that was acknowledged shows that acknowledged writes were lost. That includes a key that a broken move hides:
+ * the write finds no value, and the hidden one never returns. The count never falls.
  *
  * <p>Outages are measured per node: when a write to a node fails, all slots that were routed to it are out since that node's last acknowledgement, until any of them
  * is acknowledged again. That is as exact as the rate of writes per node, while a single slot has its turn only every few seconds.
@@ -72,9 +73,6 @@ public final class ProbeLedger {
 
     private boolean isLostCountKnown;
 
-    /** By slot, the acknowledged numbers of keys that a check did not find. A broken move hides keys only until it goes on. */
-    private final Map<Integer, long[]> missing = new HashMap<>();
-
     /**
      * A write was acknowledged.
      *
@@ -83,8 +81,7 @@ public final class ProbeLedger {
      */
     public synchronized void acknowledged(int slot, long number, long replaced, String node, long timeMicros) {
         acknowledged++;
-        restoreIfFound(slot, replaced);
-        missing.remove(slot);
+
         lost += forgetAbove(slot, replaced);
         remember(slot, number);
         lastAckMicros.merge(node, timeMicros, Math::max);
@@ -188,28 +185,9 @@ public final class ProbeLedger {
         }
     }
 
-    /** The final check found this number in the slot's key, 0 if the key is gone. */
+    /** A check found this number in the slot's key; 0 if no master has the key. */
     public synchronized void found(int slot, long number) {
-        restoreIfFound(slot, number);
-        if (number == 0 && newest(slot) > 0) {
-            missing.put(slot, Arrays.copyOfRange(recentNumbers, slot * REMEMBERED, (slot + 1) * REMEMBERED));
-        }
         lost += forgetAbove(slot, number);
-    }
-
-    /** Whether a check did not find the slot's key, so that the next one must look again. */
-    synchronized boolean isMissing(int slot) {
-        return missing.containsKey(slot);
-    }
-
-    /** Takes back the losses of a missing key that is there again. Other keys have probably returned with it, so a new check is due. */
-    private void restoreIfFound(int slot, long number) {
-        long[] numbers = number > 0 ? missing.remove(slot) : null;
-        if (numbers != null && Arrays.stream(numbers).anyMatch(known -> known == number)) {
-            System.arraycopy(numbers, 0, recentNumbers, slot * REMEMBERED, REMEMBERED);
-            lost -= Arrays.stream(numbers).filter(known -> known > 0).count();
-            isLostCountKnown = false;
-        }
     }
 
     /** Every slot was checked: the number of lost writes is known until the next outage begins. */

@@ -61,6 +61,19 @@ final class ProbeRoutes {
         known.add(node);
     }
 
+    /** The nodes at which some slot is written. */
+    synchronized Set<String> masters() {
+        Set<String> masters = new LinkedHashSet<>();
+        for (int slot = 0; slot < HashSlot.COUNT; slot++) {
+            String owner = owners[slot];
+            // a check asks for each missing key, so look only at the first slot of a range
+            if (owner != null && (slot == 0 || !owner.equals(owners[slot - 1]))) {
+                masters.add(owner);
+            }
+        }
+        return masters;
+    }
+
     /** Every node ever seen, in the order of appearance. */
     synchronized List<String> known() {
         return List.copyOf(known);

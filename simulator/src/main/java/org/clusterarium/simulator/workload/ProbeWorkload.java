@@ -160,7 +160,7 @@ public final class ProbeWorkload implements AutoCloseable {
      * Reads every written key back and counts the acknowledged writes that are gone; then {@link ProbeReport#lost()} is known. Call it when
      * the cluster is whole again. Writing goes on, or a fault during the check would seem to cost nothing.
      *
-     * @return the report afterwards; fails if some slot could not be read, for then nothing is known yet
+     * @return the report afterwards; fails if some slot could not be read, or a broken move hides a key. Nothing is known then
      */
     public CompletionStage<ProbeReport> verify() {
         CompletableFuture<ProbeReport> done = new CompletableFuture<>();
@@ -280,12 +280,12 @@ public final class ProbeWorkload implements AutoCloseable {
         AtomicInteger unread = new AtomicInteger();
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
             long newest = ledger.newest(slot);
-            if (newest == 0 && !ledger.isMissing(slot)) {
+            if (newest == 0) {
                 continue;
             }
             permits.acquire();
             int asked = slot;
-            client.send(slot, commands -> commands.get(ProbeKeys.key(asked)), (node, value, failure) -> {
+            client.read(slot, ProbeKeys.key(slot), (node, value, failure) -> {
                 if (failure == null) {
                     ledger.foundAfter(asked, newest, parseNumber(value));
                 } else {

@@ -7,6 +7,8 @@ import java.util.function.Supplier;
 import org.clusterarium.model.check.Completeness;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.trace.Timeline;
 
 /** Decides when to check for lost writes: once at the start and after each fault or failover, when the cluster has been settled for a moment. */
@@ -25,7 +27,8 @@ public final class WriteCheck {
     /** Looks at the newest snapshot; starts a check if it is time. Always called by the same thread; never blocks. */
     public void startIfDue(DeploymentSnapshot snapshot, Timeline timeline) {
         long now = snapshot.timeMicros();
-        settledSinceMicros = Completeness.isSettled(snapshot) ? Math.min(settledSinceMicros, now) : Long.MAX_VALUE;
+        boolean isSettled = Completeness.isSettled(snapshot) && !hasBrokenMove(snapshot.topology());
+        settledSinceMicros = isSettled ? Math.min(settledSinceMicros, now) : Long.MAX_VALUE;
         OptionalLong fault = Disturbances.last(timeline, checkedMicros);
         // the effects of a fault show up a little later
         long calmSinceMicros = Math.max(settledSinceMicros, fault.orElse(0));
@@ -47,5 +50,16 @@ public final class WriteCheck {
     private static boolean isUnknown(ProbeReport probe) {
         return probe.lost().isEmpty()
                 && (probe.acknowledged() > 0 || !probe.outages().isEmpty());
+    }
+
+    /** Whether a master imports from a node that was replaced. The client cannot find the keys there: it does not even know a master without slots. */
+    private static boolean hasBrokenMove(ClusterTopology topology) {
+        return topology.masters().stream()
+                .filter(ClusterNode::isUsable)
+                .flatMap(master -> master.openSlots().stream())
+                .anyMatch(open -> open.direction() == ClusterNode.OpenSlot.Direction.IMPORTING
+                        && topology.node(open.peer())
+                                .filter(source -> source.isMaster() && source.isUsable())
+                                .isEmpty());
     }
 }

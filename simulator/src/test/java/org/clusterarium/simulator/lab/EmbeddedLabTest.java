@@ -7,6 +7,7 @@ import static org.clusterarium.simulator.lab.LabCalls.await;
 import static org.clusterarium.simulator.lab.LabCalls.call;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.BusMessageType;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
@@ -93,6 +95,30 @@ class EmbeddedLabTest {
         assertThat(events(lab, TraceEvent.FaultInjected.class)).hasSize(2);
         assertThat(events(lab, TraceEvent.ProcessChanged.class)).hasSizeGreaterThanOrEqualTo(4);
         assertThat(events(lab, TraceEvent.Failed.class)).isNotEmpty();
+    }
+
+    @Test
+    void theProbeCountsAKeyAsLostOnlyIfNoMasterHasIt() throws Exception {
+        try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 0, 0, 30_000));
+                ProbeWorkload probe =
+                        ProbeWorkload.start(lab.seeds(), new ProbeOptions(20, 30_000, any -> true), lab::nowMicros)) {
+            NodeAddress owner = lab.seeds().getFirst();
+            NodeAddress other = lab.seeds().getLast();
+            await("writes", () -> probe.report().targets().size() == 3);
+            String key = call(owner, "RANDOMKEY");
+            long written = probe.report().acknowledged();
+            await("later writes", () -> probe.report().acknowledged() > written + 5);
+            String slot = "" + HashSlot.of(key.getBytes(StandardCharsets.UTF_8));
+            call(other, "CLUSTER", "SETSLOT", slot, "IMPORTING", call(owner, "CLUSTER", "MYID"));
+            call(owner, "MIGRATE", other.host(), "" + other.port(), key, "0", "30000");
+
+            assertThatThrownBy(probe.verify().toCompletableFuture()::join).hasMessageContaining("could not be read");
+
+            call(other, "MIGRATE", owner.host(), "" + owner.port(), key, "0", "30000");
+            assertThat(probe.verify().toCompletableFuture().join().lost()).hasValue(0);
+            call(owner, "DEL", key);
+            assertThat(probe.verify().toCompletableFuture().join().lost()).hasValue(1);
+        }
     }
 
     @Test

@@ -236,22 +236,4 @@ class ProbeLedgerTest {
                 .singleElement()
                 .matches(outage -> outage.slots().contains(moved) && outage.fromMicros() == 1_000);
     }
-
-    @Test
-    void keysThatABrokenMoveHasOnlyHiddenAreNotLost() {
-        for (int slot = 1; slot <= 3; slot++) {
-            ledger.acknowledged(slot, slot, 0, MASTER, 1);
-            ledger.found(slot, 0);
-        }
-        ledger.checkFinished();
-        assertThat(ledger.report().lost()).hasValue(3);
-
-        ledger.acknowledged(1, 4, 1, SUCCESSOR, 2);
-        assertThat(ledger.report().lost()).as("a new check is due").isEmpty();
-        ledger.found(2, 2);
-        ledger.found(3, 0);
-        ledger.checkFinished();
-
-        assertThat(ledger.report().lost()).hasValue(1);
-    }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.step.ReopenSlotsStep;
 import org.clusterarium.app.engine.operation.step.RunningStep;
 import org.clusterarium.app.engine.operation.step.Step;
 import org.clusterarium.app.engine.operation.step.StepContext;
@@ -32,6 +33,7 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
+import org.clusterarium.model.operation.Succession;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -155,9 +157,13 @@ public final class OperationRunner {
             }
             byStep.put(one.step().number(), one);
         }
+        context.follow(state, inbox::add);
         for (PlanStep step : recovery.preparation()) {
-            prepare(step);
+            prepare(Step.of(context, step)).ifPresent(why -> {
+                throw new RefusedException(why);
+            });
         }
+        reopenBrokenMoves(recovery);
         advice = byStep;
         slotsMovedEarlier = state.steps(StepStatus.DONE).stream()
                 .mapToInt(OperationRunner::slots)
@@ -169,19 +175,27 @@ public final class OperationRunner {
         return run();
     }
 
-    /** Runs a step that is not in the journal. Each recovery derives it anew from the nodes' views. */
-    private void prepare(PlanStep planned) throws IOException {
-        context.follow(state, inbox::add);
-        RunningStep step = RunningStep.start(context, Step.of(context, planned));
+    private void reopenBrokenMoves(Recovery recovery) throws IOException {
+        for (StepAdvice one : recovery.steps()) {
+            boolean hasOtherMaster = !Succession.masters(one.resumeAs())
+                    .equals(Succession.masters(one.step().step()));
+            if (one.isOpen() && hasOtherMaster && one.resumeAs() instanceof PlanStep.MoveSlots(var move)) {
+                // if this fails, the move meets the same trouble and reports it
+                prepare(new ReopenSlotsStep(context, move));
+            }
+        }
+    }
+
+    /** Runs a step that is not in the journal, and returns why it has failed. Each recovery derives it anew from the nodes' views. */
+    private Optional<Reason> prepare(Step unplanned) throws IOException {
+        RunningStep step = RunningStep.start(context, unplanned);
         while (!step.isFinished()) {
             handleRepliesAndSend();
             if (pendingStop != null) {
                 step.stop();
             }
         }
-        step.failure().ifPresent(why -> {
-            throw new RefusedException(why);
-        });
+        return step.failure();
     }
 
     /** Repeats an open check. It waits for replies on another thread, because simulated time passes only while this thread works. */

@@ -50,7 +50,7 @@ final class MigrateQueue {
     private CompletionStage<Boolean> lastBatch = CompletableFuture.completedStage(true);
 
     private boolean hasTimer;
-    /** Targets that timed out and have not replied since. */
+    /** Targets of requests that timed out or found no server. They have not replied since. */
     private final Set<NodeId> unresponsive = new TreeSet<>();
 
     private record Waiting(Request request, NodeId target, Consumer<NodeReply> onReply) {}
@@ -217,7 +217,10 @@ final class MigrateQueue {
             waiting.addFirst(batch.get(i));
         }
         for (int i = 0; i < answers.size(); i++) {
-            if (MigrateCommand.isTimeout(answers.get(i))) {
+            // each waiting request would fail alone, and that delays the move's return after a failover
+            boolean isEndDown = answers.get(i) instanceof NodeReply.Unreachable silence
+                    && silence.kind().isUnreached();
+            if (isEndDown || MigrateCommand.isTimeout(answers.get(i))) {
                 unresponsive.add(batch.get(i).target());
             }
             batch.get(i).onReply().accept(answers.get(i));

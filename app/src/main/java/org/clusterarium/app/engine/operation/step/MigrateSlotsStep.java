@@ -74,29 +74,57 @@ final class MigrateSlotsStep implements Step {
                 .allDatabases(move.source());
         rights.at(move.target(), "cluster|nodes", "cluster|setslot", "cluster|countkeysinslot")
                 .asMigrateTarget(move.target());
-        boolean isOpen = Stream.of(move.source(), move.target())
-                .flatMap(end -> context.now().node(end).stream())
-                .anyMatch(end -> !end.markedSlots().and(move.slots()).isEmpty());
-        if (isOpen && !options.move().replace() && !options.move().ownCopies()) {
+        if (hasOpenSlots() && !options.move().replace() && !options.move().ownCopies()) {
             // another process opened the slots and may have left copies: identical ones are sent again
             rights.at(move.source(), "dump").at(move.target(), "asking", "exists", "dump");
         }
     }
 
+    /** Whether one end had marked some of the slots when this attempt began. */
+    boolean hasOpenSlots() {
+        return Stream.of(move.source(), move.target())
+                .flatMap(end -> context.now().node(end).stream())
+                .anyMatch(end -> !end.markedSlots().and(move.slots()).isEmpty());
+    }
+
     @Override
     public void run(StepIo io) {
-        for (int polls = 1; !readSituations(io); polls++) {
-            if (polls == BUS_POLLS) {
-                throw new RefusedException(PlanObstacle.BUS_IS_DEAF, move.target(), move.source());
-            }
-            io.sleep(BUS_PAUSE);
-        }
+        awaitSituations(io);
         int openSlots = openSlots(io);
         MoveOptions moveOptions = withBigKeys(io);
         requireEmptyTarget(io, moveOptions);
         SlotMigrationPipeline pipeline = pipeline(withOwnCopies(io, moveOptions), openSlots);
         io.drive(new PipelineDriver(io, move, pipeline));
         requireComplete(pipeline);
+    }
+
+    /**
+     * Marks the half-moved slots again at both ends, after a replica has replaced one of them. Until then clients cannot reach the keys that have moved, and
+     * their writes replace them. Moves no key.
+     */
+    void reopen(StepIo io) {
+        awaitSituations(io);
+        // the keys that a relay has left are only copies, and clients must not reach them
+        SlotSet open = options.relayed().contains(move.source())
+                ? slots(SlotSituation.OPEN)
+                : slots(SlotSituation.OPEN).plus(slots(SlotSituation.COPYING));
+        List<NodeReply> imports = io.ask(
+                move.target(),
+                SlotCommands.setSlots(open, "IMPORTING", move.source().value()));
+        if (imports.stream().allMatch(NodeReply::isOk)) {
+            io.ask(
+                    move.source(),
+                    SlotCommands.setSlots(open, "MIGRATING", move.target().value()));
+        }
+    }
+
+    private void awaitSituations(StepIo io) {
+        for (int polls = 1; !readSituations(io); polls++) {
+            if (polls == BUS_POLLS) {
+                throw new RefusedException(PlanObstacle.BUS_IS_DEAF, move.target(), move.source());
+            }
+            io.sleep(BUS_PAUSE);
+        }
     }
 
     /** Reads the state of the slots at both ends. Returns false while the target does not know the source's epoch yet. */

@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -92,16 +93,18 @@ public final class RefusedCommands {
         return info;
     }
 
-    /** The INFO of a replica, once it has all that its master had. Empty if that takes longer than five seconds. */
+    /** The INFO of a replica, once it has all that its master had. Empty if that takes longer than five seconds, and at once if its process has ended. */
     public static Optional<InfoReply> awaitReplica(ClusterGateway gateway, NodeAddress replica, InfoReply ofMaster) {
         long offset = ofMaster.number("master_repl_offset").orElse(0);
         long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
         for (long pause = POLL_INTERVAL.toNanos(); ; pause += pause / 2) {
-            InfoReply info = ask(gateway, replica);
+            NodeReply reply = sendInfo(gateway, replica);
+            InfoReply info = InfoReply.of(reply);
+            boolean hasEnded = reply instanceof NodeReply.Unreachable silence && silence.kind() == TroubleKind.REFUSED;
             if (info.text("master_link_status").equals(Optional.of("up"))
                     && info.number("slave_repl_offset").orElse(-1) >= offset) {
                 return Optional.of(info);
-            } else if (System.nanoTime() - deadline > 0) {
+            } else if (hasEnded || System.nanoTime() - deadline > 0) {
                 return Optional.empty();
             }
             LockSupport.parkNanos(pause);
@@ -110,11 +113,15 @@ public final class RefusedCommands {
 
     /** The INFO of a server. It has no fields if the server does not answer within two seconds: a replica that hangs must not hold up the work. */
     public static InfoReply ask(ClusterGateway gateway, NodeAddress server) {
-        return InfoReply.of(gateway.send(server, NodeCommand.of("INFO"))
+        return InfoReply.of(sendInfo(gateway, server));
+    }
+
+    private static NodeReply sendInfo(ClusterGateway gateway, NodeAddress server) {
+        return gateway.send(server, NodeCommand.of("INFO"))
                 .exceptionally(lost -> SILENCE)
                 .toCompletableFuture()
                 .copy()
                 .completeOnTimeout(SILENCE, REPLICA_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .join());
+                .join();
     }
 }

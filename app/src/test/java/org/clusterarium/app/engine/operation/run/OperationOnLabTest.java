@@ -22,6 +22,7 @@ import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
@@ -41,6 +42,8 @@ import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.HashTags;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -167,6 +170,56 @@ class OperationOnLabTest {
 
             assertThat(state(operations).unverifiedReasons()).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHalfMovedSlotIsServedAfterAFailoverLongBeforeItsTurn(boolean killsSource) {
+        VirtualLab.Options six = new VirtualLab.Options("test", new LabOptions(3, 3, 1, 7_000, 1_000), 18);
+        try (SimulatedSession session = SimulatedSession.start(six, OperationOnLabTest::work)) {
+            VirtualLab lab = done(session.lab());
+            Operations operations = lab.operations().orElseThrow();
+            ClusterTopology before = picture(operations).topology();
+            ClusterNode target = before.masters().get(0);
+            ClusterNode source = before.masters().get(1);
+            Plan plan = reshard(operations, 1_000);
+            int slot = plan.movedSlots().ranges().getLast().last();
+            done(operations.start(plan, new OperationPace(0, 2)));
+            Await.until("some have moved", () -> well(operations).doneSlots() > 0);
+            send(
+                    lab,
+                    target,
+                    "CLUSTER",
+                    "SETSLOT",
+                    "" + slot,
+                    "IMPORTING",
+                    source.id().value());
+            send(
+                    lab,
+                    source,
+                    "CLUSTER",
+                    "SETSLOT",
+                    "" + slot,
+                    "MIGRATING",
+                    target.id().value());
+
+            NodeId killed = (killsSource ? source : target).id();
+            done(lab.inject(new Fault.KillNode(killed)));
+
+            ClusterNode successor = before.replicasOf(killed).getFirst();
+            String redirect = "ASK " + slot + " "
+                    + (killsSource ? target : successor).address().hostAndPort();
+            Await.until(
+                    "clients are sent to the moved keys",
+                    () -> send(lab, killsSource ? successor : source, "GET", HashTags.of(slot))
+                            .complaint()
+                            .equals(redirect));
+            assertThat(operations.current().orElseThrow().doneSlots()).isLessThan(500);
+        }
+    }
+
+    private static NodeReply send(VirtualLab lab, ClusterNode node, String name, String... arguments) {
+        return done(lab.gateway().send(node.address(), NodeCommand.of(name, arguments)));
     }
 
     private static OperationState state(Operations operations) {
