@@ -14,6 +14,7 @@ import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot.Direction;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -168,10 +169,9 @@ final class BrokenMoves {
     /** Adds to the findings of the present what no survey has disproved yet: the outage under repair, or the doubt after an outage. */
     void addTo(List<Finding> findings, ClusterTopology now) {
         // a long move can settle these slots long before it ends
-        findings.removeIf(finding -> isWithOwner(finding, now));
-        unreadable = unreadable.stream()
-                .filter(finding -> !isWithOwner(finding, now))
-                .toList();
+        findings.removeIf(finding -> isReadable(finding, now));
+        unreadable =
+                unreadable.stream().filter(finding -> !isReadable(finding, now)).toList();
         findings.replaceAll(
                 finding -> finding instanceof SlotFinding.KeysHidden hidden && hiddenCopies.containsKey(hidden.node())
                         ? new SlotFinding.CopiesHidden(hidden.node(), hidden.keys())
@@ -189,10 +189,22 @@ final class BrokenMoves {
         }
     }
 
-    /** Whether the master that holds stranded keys has got all their slots since, so that clients read them there. */
-    private static boolean isWithOwner(Finding finding, ClusterTopology now) {
+    /** Whether clients reach stranded keys by now: their master has got the slots, or the owner sends clients there by ASK. */
+    private static boolean isReadable(Finding finding, ClusterTopology now) {
         return finding instanceof SlotFinding.KeysStranded stranded
-                && stranded.slots().minus(now.slotsOf(stranded.node())).isEmpty();
+                && stranded.slots()
+                        .minus(now.slotsOf(stranded.node()))
+                        .minus(slotsMarked(now, stranded.owner(), Direction.MIGRATING, stranded.node())
+                                .and(slotsMarked(now, stranded.node(), Direction.IMPORTING, stranded.owner())))
+                        .isEmpty();
+    }
+
+    private static SlotSet slotsMarked(ClusterTopology now, NodeId node, Direction direction, NodeId peer) {
+        return SlotSet.ofSlots(now.node(node).stream()
+                .flatMap(one -> one.openSlots().stream())
+                .filter(open -> open.direction() == direction && open.peer().equals(peer))
+                .map(ClusterNode.OpenSlot::slot)
+                .toList());
     }
 
     private static boolean movesKeys(Plan plan) {

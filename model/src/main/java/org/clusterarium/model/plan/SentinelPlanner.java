@@ -30,9 +30,6 @@ public final class SentinelPlanner {
     private static final String PASSWORD = "auth-pass";
     static final String QUORUM = "quorum";
 
-    /** The failover states in which no replica has an order yet. Sentinels that can promote none go through them again and again. */
-    private static final List<String> NOT_PROMOTING = List.of("", "wait_start", "select_slave");
-
     private final SentinelReports reports;
     private final PlanBuilder plan;
 
@@ -258,8 +255,7 @@ public final class SentinelPlanner {
         SentinelPlanner planner = new SentinelPlanner(picture);
         NodeAddress address = picture.usableMaster(master).address();
         SentinelFailover.requireOneName(planner.reports, name, address);
-        if (planner.opinions(name).stream()
-                .anyMatch(one -> !NOT_PROMOTING.contains(one.master().failoverState()))) {
+        if (planner.opinions(name).stream().anyMatch(one -> one.master().hasChosenReplica())) {
             throw new RefusedException(PlanObstacle.SENTINELS_FAIL_OVER, name);
         }
         List<SentinelReports.Opinion> others = planner.opinions(name).stream()

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 
 /**
@@ -33,7 +32,6 @@ public record FailoverOutlook(
         int spare,
         List<NodeAddress> successors,
         Map<NodeAddress, ReplicaFitness> unfit) {
-    private static final Set<String> BEFORE_CHOICE = Set.of("wait_start", "select_slave");
 
     /** Why there would be no failover. */
     public enum Obstacle {
@@ -84,12 +82,13 @@ public record FailoverOutlook(
         MasterReport master = best.get().master();
         // an attempt without a promotable replica does not count as under way: it will end at the selection step
         boolean isUnderWay = opinions.stream()
-                .map(one -> one.master().failoverState())
-                .anyMatch(state -> !state.isEmpty()
-                        && !(BEFORE_CHOICE.contains(state)
-                                && master.promotableReplicas().isEmpty())
+                .map(SentinelReports.Opinion::master)
+                .anyMatch(one -> !one.failoverState().isEmpty()
+                        && (one.hasChosenReplica()
+                                || !master.promotableReplicas().isEmpty())
                         // nor does an election that too few Sentinels can join
-                        && !(state.equals("wait_start") && master.usableSentinels() < master.neededSentinels()));
+                        && !(one.failoverState().equals("wait_start")
+                                && master.usableSentinels() < master.neededSentinels()));
         Map<NodeAddress, ReplicaFitness> unfit = new LinkedHashMap<>();
         for (ReplicaReport replica : master.replicas()) {
             ReplicaFitness fitness = ReplicaFitness.of(replica, master);

@@ -95,6 +95,11 @@ public record MasterReport(
         return ReplicaFitness.promotableReplicas(this);
     }
 
+    /** Whether this Sentinel leads a failover, and has chosen the replica. One that can promote none repeats the earlier states again and again. */
+    public boolean hasChosenReplica() {
+        return !List.of("", "wait_start", "select_slave").contains(failoverState);
+    }
+
     /** Whether both name the same address, or the same process. */
     public boolean namesSameServer(MasterReport other) {
         return instance.address().hostAndPort().equals(other.instance.address().hostAndPort())

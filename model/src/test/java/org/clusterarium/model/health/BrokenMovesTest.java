@@ -8,7 +8,9 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 
 class BrokenMovesTest {
@@ -25,5 +27,25 @@ class BrokenMovesTest {
         new BrokenMoves().addTo(findings, now);
 
         assertThat(findings).containsExactly(partly);
+    }
+
+    @Test
+    void keysAreNotStrandedOnceBothEndsHaveMarkedTheirSlotAgain() {
+        ClusterTopology before = Clusters.fresh(3, 0, 1);
+        ClusterNode owner = before.masters().getFirst();
+        ClusterNode holder = before.masters().getLast();
+        ClusterNode importing =
+                holder.withOpenSlots(List.of(new OpenSlot(0, OpenSlot.Direction.IMPORTING, owner.id())));
+        ClusterNode migrating =
+                owner.withOpenSlots(List.of(new OpenSlot(0, OpenSlot.Direction.MIGRATING, holder.id())));
+        List<Finding> findings = new ArrayList<>(
+                List.of(new SlotFinding.KeysStranded(holder.id(), owner.id(), SlotSet.ofSlots(List.of(0)), 9)));
+
+        new BrokenMoves().addTo(findings, before.with(List.of(owner, importing)));
+        new BrokenMoves().addTo(findings, before.with(List.of(migrating, holder)));
+        assertThat(findings).hasSize(1);
+
+        new BrokenMoves().addTo(findings, before.with(List.of(migrating, importing)));
+        assertThat(findings).isEmpty();
     }
 }

@@ -18,6 +18,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 final class ClientField extends HBox {
     private final MomentViewModel moment;
     private final TextField line = new TextField();
+    private Optional<Deployment> typedFor = Optional.empty();
 
     ClientField(MomentViewModel moment, Messages messages) {
         this.moment = moment;
@@ -39,6 +40,10 @@ final class ClientField extends HBox {
     void refresh() {
         Optional<Deployment> lab =
                 moment.deployment().get().filter(shown -> shown.follower().isPresent());
+        if (!lab.equals(typedFor)) {
+            typedFor = lab;
+            line.clear();
+        }
         Parts.show(this, lab.isPresent());
         lab.map(KeyClient::suggestion).ifPresent(line::setPromptText);
     }

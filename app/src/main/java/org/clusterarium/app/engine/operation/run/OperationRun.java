@@ -370,14 +370,19 @@ public final class OperationRun implements AutoCloseable {
     /** After a failure, waits for a failover of a master involved and then resumes. The new master has the slots, and both ends report each slot's state. */
     private OperationState resumeAfterFailover(ClusterTopology now, ServerCapabilities capabilities)
             throws IOException {
-        SuccessorWatch watch =
-                new SuccessorWatch(context.gateway(), carriedOut, now, () -> stopWanted, progress::awaits);
-        Optional<List<NodeView>> views = watch.await(state, capabilities);
-        if (views.isEmpty()) {
-            return state;
+        SuccessorWatch watch = new SuccessorWatch(
+                context.gateway(), carriedOut, now, () -> stopWanted, why -> progress.awaits(Optional.of(why)));
+        try {
+            Optional<List<NodeView>> views = watch.await(state, capabilities);
+            if (views.isEmpty()) {
+                return state;
+            }
+            progress.carryOver();
+            return nextAttempt(views.get()).run();
+        } finally {
+            // not earlier: the plan would look failed while its next attempt is prepared
+            progress.awaits(Optional.empty());
         }
-        progress.carryOver();
-        return nextAttempt(views.get()).run();
     }
 
     /** Asks for a stop at the next safe point, also while an attempt is being prepared. */

@@ -32,14 +32,14 @@ import org.clusterarium.model.topology.NodeId;
  * @param steps the steps as they were carried out, by number
  * @param now the cluster before the failure
  * @param isStopWanted whether a stop was requested
- * @param listener receives what is waited for, and empty at the end
+ * @param listener receives what is waited for
  */
 record SuccessorWatch(
         ClusterGateway gateway,
         Map<Integer, PlanStep> steps,
         ClusterTopology now,
         BooleanSupplier isStopWanted,
-        Consumer<Optional<Reason>> listener) {
+        Consumer<Reason> listener) {
     /** Cap on the node timeout that is used for the wait. With a longer one, a person will have stepped in before the failover. */
     private static final long LONGEST_NODE_TIMEOUT_MILLIS = 30_000;
     /** The time for the votes, which is added to twice the node timeout. */
@@ -66,19 +66,18 @@ record SuccessorWatch(
                     return Optional.empty();
                 }
                 Optional<NodeId> awaited = succession.get().awaited();
+                listener.accept(awaited.map(master -> Reason.of(PlanObstacle.HEIR_MISSING, master))
+                        .orElseGet(() -> Reason.of(PlanObstacle.HEIR_NOT_READY)));
                 if (awaited.isEmpty() && RecoveryAdvisor.advise(state, views).canResume()) {
                     return Optional.of(views);
                 }
-                listener.accept(Optional.of(awaited.map(master -> Reason.of(PlanObstacle.HEIR_MISSING, master))
-                        .orElseGet(() -> Reason.of(PlanObstacle.HEIR_NOT_READY))));
+
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("Interrupted", e);
-        } finally {
-            listener.accept(Optional.empty());
         }
     }
 

@@ -10,6 +10,7 @@ import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.IpText;
 
 /** Asks a Sentinel for the result of a step. Create it before the step begins. Blocks. */
 final class SentinelReadBack {
@@ -28,8 +29,7 @@ final class SentinelReadBack {
     Verification check(SentinelStep step) {
         return switch (step) {
             case SentinelStep.FailOver _, SentinelStep.Restart _, SentinelStep.Prefer _ -> PASSED;
-            case SentinelStep.Monitor added ->
-                passIf(master(added.sentinel(), added.name()).isPresent(), added.sentinel());
+            case SentinelStep.Monitor added -> checkMonitored(added);
             case SentinelStep.Remove removed ->
                 passIf(master(removed.sentinel(), removed.name()).isEmpty(), removed.sentinel());
             case SentinelStep.Reset reset -> passIf(wasReset(reset), reset.sentinel());
@@ -40,6 +40,26 @@ final class SentinelReadBack {
                         .orElse(Verification.unverified(
                                 PlanObstacle.CHECK_OTHER_VALUE, set.sentinel().hostAndPort(), set.option()));
         };
+    }
+
+    /** The step accepts "Duplicate master name", and another Sentinel may know a later epoch. So the name alone proves nothing. */
+    private Verification checkMonitored(SentinelStep.Monitor step) {
+        return master(step.sentinel(), step.name())
+                .map(fields -> hasAddress(fields, step.master())
+                        ? PASSED
+                        : Verification.unverified(
+                                PlanObstacle.CHECK_OTHER_VALUE, step.sentinel().hostAndPort(), step.name()))
+                .orElseGet(() -> passIf(false, step.sentinel()));
+    }
+
+    /** A Sentinel may resolve a host name, so only IP addresses are compared. */
+    static boolean hasAddress(Map<String, NodeReply> master, NodeAddress wanted) {
+        String ip = IpText.normalised(wanted.host());
+        NodeReply none = new NodeReply.Nil();
+        return master.getOrDefault("port", none).exact().equals(Integer.toString(wanted.port()))
+                && (ip == null
+                        || ip.equals(IpText.normalised(
+                                master.getOrDefault("ip", none).exact())));
     }
 
     private static Verification passIf(boolean isChanged, NodeAddress sentinel) {
