@@ -14,9 +14,12 @@ public final class Completeness {
     private Completeness() {}
 
     public static boolean isWhole(DeploymentSnapshot snapshot) {
-        return snapshot.health().ok()
-                && isServed(snapshot)
-                && snapshot.topology().nodes().stream().allMatch(node -> isHealthy(node, snapshot));
+        return snapshot.health().ok() && isServed(snapshot) && areAllNodesUp(snapshot);
+    }
+
+    /** Whether every node answers and every replica follows its master, whatever the state of the slots. */
+    public static boolean areAllNodesUp(DeploymentSnapshot snapshot) {
+        return snapshot.topology().nodes().stream().allMatch(node -> isHealthy(node, snapshot));
     }
 
     /** Whether the deployment is complete except for killed nodes that no longer serve any slot. */

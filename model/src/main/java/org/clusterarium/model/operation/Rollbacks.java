@@ -7,9 +7,12 @@ import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.SentinelPlanner;
+import org.clusterarium.model.topology.NodeId;
 
 /** Plans the way back from an operation. Most are their steps in reverse; some must be planned anew, because the servers have reacted since. */
 public final class Rollbacks {
@@ -23,12 +26,25 @@ public final class Rollbacks {
      * @throws RefusedException if nothing is left to undo, or the way back is not safe now
      */
     public static Plan plan(OperationState operation, ClusterPicture now, List<NodeView> views, boolean isLab) {
-        Plan back = replanned(operation, now)
-                .orElseGet(() -> RecoveryAdvisor.advise(operation, views).rollBack());
+        Plan back =
+                replanned(operation, now).orElseGet(() -> reversed(RecoveryAdvisor.advise(operation, views), views));
         if (back.isEmpty()) {
             throw new RefusedException(PlanObstacle.NOTHING_TO_UNDO);
         }
         return RemoveNodePlanner.withShutdown(back.withWholeMoves(), now, isLab);
+    }
+
+    private static Plan reversed(Recovery recovery, List<NodeView> views) {
+        Plan back = recovery.requireRollBack();
+        Optional<NodeId> silent = recovery.irreversible().stream()
+                .filter(PlanStep.MoveSlots.class::isInstance)
+                .flatMap(step -> Succession.masters(step).stream())
+                .filter(master -> views.stream().map(NodeView::observer).noneMatch(master::equals))
+                .findFirst();
+        if (back.isEmpty() && silent.isPresent()) {
+            throw Recovery.rollBackRefused(Reason.of(PlanObstacle.HEIR_MISSING, silent.get()));
+        }
+        return back;
     }
 
     private static Optional<Plan> replanned(OperationState operation, ClusterPicture now) {

@@ -332,6 +332,13 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
                         .toList());
     }
 
+    /** Whether the other end of an open slot is no usable master any more, as after its failover. */
+    public boolean hasLostPeer(ClusterNode.OpenSlot open) {
+        return node(open.peer())
+                .filter(peer -> peer.isMaster() && peer.isUsable())
+                .isEmpty();
+    }
+
     /** Whether a slot migrates to a node that has failed, has lost its address, or is a replica now. Clients that follow ASK get no value there. */
     public boolean leadsToLostNode(ClusterNode.OpenSlot open) {
         return open.direction() == ClusterNode.OpenSlot.Direction.MIGRATING

@@ -1,7 +1,6 @@
 package org.clusterarium.simulator.workload;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * is acknowledged again. That is as exact as the rate of writes per node, while a single slot has its turn only every few seconds.
  */
 public final class ProbeLedger {
-    /** Acknowledged numbers remembered per slot: an asynchronous fail-over takes back the last one, seldom two. */
-    private static final int REMEMBERED = 4;
 
     /** Oldest ended outages are forgotten beyond this. */
     private static final int MAX_OUTAGES = 1_000;
@@ -44,8 +41,13 @@ public final class ProbeLedger {
         final long noticedMicros;
         OptionalLong toMicros = OptionalLong.empty();
         boolean hasFreshRoutes;
+        /** The slots that are routed to the node by now. */
+        final Supplier<SlotSet> routed;
+        /** Whether some of the slots had left the node just before it failed. */
+        boolean hasForeignSlots;
 
-        TrackedOutage(String node, SlotSet slots, long fromMicros, long noticedMicros) {
+        TrackedOutage(String node, SlotSet slots, long fromMicros, long noticedMicros, Supplier<SlotSet> routed) {
+            this.routed = routed;
             this.node = node;
             this.slots = slots;
             this.fromMicros = fromMicros;
@@ -53,8 +55,7 @@ public final class ProbeLedger {
         }
     }
 
-    /** The last {@link #REMEMBERED} acknowledged numbers of each slot, the newest first; 0 for none. */
-    private final long[] recentNumbers = new long[HashSlot.COUNT * REMEMBERED];
+    private final AcknowledgedWrites writes = new AcknowledgedWrites();
 
     private final @Nullable TrackedOutage[] openOutageBySlot = new @Nullable TrackedOutage[HashSlot.COUNT];
     private final long[] outageEndMicros = new long[HashSlot.COUNT];
@@ -82,15 +83,24 @@ public final class ProbeLedger {
     public synchronized void acknowledged(int slot, long number, long replaced, String node, long timeMicros) {
         acknowledged++;
 
-        lost += forgetAbove(slot, replaced);
-        remember(slot, number);
+        found(slot, replaced);
+        writes.add(slot, number);
         lastAckMicros.merge(node, timeMicros, Math::max);
         lastAcceptors[slot] = node;
         slotAckMicros[slot] = timeMicros;
-        TrackedOutage ended = openOutageBySlot[slot];
-        if (ended != null) {
-            end(ended, node, timeMicros);
+        TrackedOutage open = openOutageBySlot[slot];
+        if (open != null && !open.node.equals(node) && hasLeftAlone(slot, open)) {
+            open.hasForeignSlots = true;
+            open.hasFreshRoutes = false;
+        } else if (open != null) {
+            end(open, node, timeMicros);
         }
+    }
+
+    /** Whether a slot has left the node of an outage while most others stay there. That was a move, and no failover. */
+    private static boolean hasLeftAlone(int slot, TrackedOutage outage) {
+        SlotSet staying = outage.routed.get().and(outage.slots);
+        return !staying.contains(slot) && staying.size() > outage.slots.size() / 2;
     }
 
     /**
@@ -121,11 +131,11 @@ public final class ProbeLedger {
      * write sent before its slot's last outage ended starts no new outage.
      *
      * @param sentMicros when the write was sent
-     * @param routed the slots now routed to the same node; evaluated when an outage begins, and once more a second later
+     * @param routed the slots now routed to the same node; evaluated when an outage begins, and while it lasts
      */
     public synchronized void refused(
             int slot, String node, long sentMicros, Supplier<SlotSet> routed, long timeMicros) {
-        if (!lastAckMicros.containsKey(node) && recentNumbers[slot * REMEMBERED] == 0) {
+        if (!lastAckMicros.containsKey(node) && newest(slot) == 0) {
             return;
         }
         refused++;
@@ -134,7 +144,7 @@ public final class ProbeLedger {
                 && open.node.equals(node)
                 && !open.hasFreshRoutes
                 && sentMicros - open.noticedMicros > FRESH_ROUTES_MICROS) {
-            addMovedSlots(open, routed.get());
+            followMovedSlots(open, routed.get());
         }
         if (open != null || sentMicros < outageEndMicros[slot]) {
             return;
@@ -149,7 +159,7 @@ public final class ProbeLedger {
         if (lastAcceptor != null && !hasMovedUnnoticed(slot, node)) {
             from = Math.max(from, lastAckMicros.getOrDefault(lastAcceptor, 0L));
         }
-        TrackedOutage outage = new TrackedOutage(node, SlotSet.ofBits(affected), from, timeMicros);
+        TrackedOutage outage = new TrackedOutage(node, SlotSet.ofBits(affected), from, timeMicros, routed);
         outage.slots.stream().forEach(out -> openOutageBySlot[out] = outage);
         outages.add(outage);
         disturbances++;
@@ -159,9 +169,13 @@ public final class ProbeLedger {
         }
     }
 
-    /** Adds the slots that had moved to the node just before it failed. The routes did not have them when the outage began. */
-    private void addMovedSlots(TrackedOutage outage, SlotSet routed) {
+    /** Corrects an outage for the slots that had moved just before its node failed. The routes did not know of that when it began. */
+    private void followMovedSlots(TrackedOutage outage, SlotSet routed) {
         outage.hasFreshRoutes = true;
+        if (outage.hasForeignSlots && !outage.slots.and(routed).isEmpty()) {
+            outage.slots.minus(routed).stream().forEach(slot -> openOutageBySlot[slot] = null);
+            outage.slots = outage.slots.and(routed);
+        }
         List<Integer> moved = routed.minus(outage.slots).stream()
                 .filter(slot -> openOutageBySlot[slot] == null && hasMovedUnnoticed(slot, outage.node))
                 .boxed()
@@ -187,7 +201,7 @@ public final class ProbeLedger {
 
     /** A check found this number in the slot's key; 0 if no master has the key. */
     public synchronized void found(int slot, long number) {
-        lost += forgetAbove(slot, number);
+        lost += writes.removeAbove(slot, number);
     }
 
     /** Every slot was checked: the number of lost writes is known until the next outage begins. */
@@ -197,9 +211,7 @@ public final class ProbeLedger {
 
     /** The largest number of the slot that was acknowledged and is not known to be lost; 0 if there is none. */
     synchronized long newest(int slot) {
-        return Arrays.stream(recentNumbers, slot * REMEMBERED, (slot + 1) * REMEMBERED)
-                .max()
-                .orElse(0);
+        return writes.newest(slot);
     }
 
     /** Records a read as {@link #found} does. It is ignored if a write was acknowledged since it was sent: that write already returned the old value. */
@@ -264,24 +276,5 @@ public final class ProbeLedger {
 
     private IntStream slotsInOutage() {
         return IntStream.range(0, HashSlot.COUNT).filter(slot -> openOutageBySlot[slot] != null);
-    }
-
-    private void remember(int slot, long number) {
-        int first = slot * REMEMBERED;
-        System.arraycopy(recentNumbers, first, recentNumbers, first + 1, REMEMBERED - 1);
-        recentNumbers[first] = number;
-    }
-
-    /** Drops the slot's acknowledged numbers above the one found, which are lost; returns how many. */
-    private long forgetAbove(int slot, long found) {
-        int first = slot * REMEMBERED;
-        int gone = 0;
-        for (int i = first; i < first + REMEMBERED; i++) {
-            if (recentNumbers[i] > found) {
-                recentNumbers[i] = 0;
-                gone++;
-            }
-        }
-        return gone;
     }
 }

@@ -57,9 +57,7 @@ public final class WriteCheck {
         return topology.masters().stream()
                 .filter(ClusterNode::isUsable)
                 .flatMap(master -> master.openSlots().stream())
-                .anyMatch(open -> open.direction() == ClusterNode.OpenSlot.Direction.IMPORTING
-                        && topology.node(open.peer())
-                                .filter(source -> source.isMaster() && source.isUsable())
-                                .isEmpty());
+                .anyMatch(open ->
+                        open.direction() == ClusterNode.OpenSlot.Direction.IMPORTING && topology.hasLostPeer(open));
     }
 }

@@ -3,7 +3,9 @@ package org.clusterarium.simulator.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
@@ -235,5 +237,34 @@ class ProbeLedgerTest {
         assertThat(ledger.report().interruptions())
                 .singleElement()
                 .matches(outage -> outage.slots().contains(moved) && outage.fromMicros() == 1_000);
+    }
+
+    @Test
+    void allWritesOfALongSplitBrainAreLost() {
+        long last = 0;
+        for (long turn : new long[] {1, 2, 3, 5, 6, 7, 8, 9, 10}) {
+            ledger.acknowledged(0, turn * HashSlot.COUNT, last, MASTER, turn);
+            last = turn * HashSlot.COUNT;
+        }
+
+        ledger.found(0, 2L * HashSlot.COUNT);
+        ledger.checkFinished();
+
+        assertThat(ledger.report().lost()).hasValue(7);
+    }
+
+    @Test
+    void aWriteToASlotThatHadJustLeftTheDeadMasterDoesNotEndItsOutage() {
+        SlotRange staying = new SlotRange(100, FIRST.last());
+        AtomicReference<SlotSet> routed = new AtomicReference<>(SlotSet.of(FIRST));
+        ledger.acknowledged(200, 10, 0, MASTER, 1_000);
+        ledger.refused(201, MASTER, 5_000, routed::get, 5_000);
+        routed.set(SlotSet.of(staying));
+
+        ledger.acknowledged(7, 11, 0, "127.0.0.13:7000", 1_500_000);
+        ledger.refused(202, MASTER, 1_600_000, routed::get, 1_600_000);
+
+        assertThat(ledger.report().outages())
+                .containsExactly(new ProbeReport.Outage(staying, 1_000, OptionalLong.empty()));
     }
 }

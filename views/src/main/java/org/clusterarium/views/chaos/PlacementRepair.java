@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -20,7 +21,8 @@ import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
-import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.ReplicatePlanner;
@@ -48,6 +50,12 @@ final class PlacementRepair {
 
     /** When this repair has resumed a failed move, on the lab's clock. */
     private OptionalLong resumedMicros = OptionalLong.empty();
+
+    /** Whether this repair has tried to close open slots. */
+    private boolean hasFixed;
+
+    /** The operation that was the latest one before that try. */
+    private Optional<String> idBeforeFix = Optional.empty();
 
     /** @param onFailure called on the window's thread if the failovers could not begin */
     PlacementRepair(MomentViewModel moment, Executor windowThread, Consumer<Throwable> onFailure) {
@@ -120,6 +128,7 @@ final class PlacementRepair {
     void begin() {
         cancel();
         redirected.clear();
+        hasFixed = false;
         resumedMicros = OptionalLong.empty();
         waiting = Subscription.combine(
                 moment.deployment().subscribe((before, after) -> cancel()),
@@ -140,6 +149,8 @@ final class PlacementRepair {
         if (split.isPresent()) {
             // without a cluster or Sentinels, nothing else tells the old master that it was replaced
             redirect(operations, split.get().formerMaster(), split.get().node());
+        } else if (!now.topology().markedSlots().isEmpty()) {
+            closeSlots(operations, now);
         } else if (isSettled(now)) {
             strays(now, firstRoles(now, moment.timeline())).entrySet().stream()
                     .findFirst()
@@ -149,9 +160,27 @@ final class PlacementRepair {
         }
     }
 
+    /** A failover with open slots would cause a new outage. If they cannot be closed, the repair ends, and the failed plan tells why. */
+    private void closeSlots(Operations operations, DeploymentSnapshot now) {
+        Optional<OperationState> last = operations.current().map(OperationProgress::state);
+        Optional<String> id = last.map(state -> state.operation().id());
+        if (!hasFixed && areAllBack(now)) {
+            hasFixed = true;
+            idBeforeFix = id;
+            start(
+                    operations,
+                    seen -> FixPlanner.plan(new FixPlanner.FixRequest(seen.observation(), seen.holdings(), Set.of()))
+                            .plan());
+        } else if (hasFixed
+                && !id.equals(idBeforeFix)
+                && last.filter(state -> state.phase() != OperationPhase.DONE).isPresent()) {
+            cancel();
+        }
+    }
+
     private void redirect(Operations operations, NodeId node, NodeId master) {
         if (redirected.add(node)) {
-            start(operations, picture -> ReplicatePlanner.plan(picture, node, Optional.of(master)));
+            start(operations, seen -> ReplicatePlanner.plan(seen.picture(), node, Optional.of(master)));
         }
     }
 
@@ -160,7 +189,7 @@ final class PlacementRepair {
         if (successors.stream().allMatch(successor -> sentinelsWouldPromote(now, successor))) {
             cancel();
             if (!successors.isEmpty()) {
-                start(operations, picture -> MaintenancePlanner.failBack(picture, successors));
+                start(operations, seen -> MaintenancePlanner.failBack(seen.picture(), successors));
             }
         }
     }
@@ -185,11 +214,15 @@ final class PlacementRepair {
                 && operation.losses().isEmpty();
     }
 
-    private void start(Operations operations, Function<ClusterPicture, Plan> planner) {
+    private void start(Operations operations, Function<ClusterSurvey, Plan> planner) {
         operations
                 .inspection()
                 .survey(Set.of())
-                .thenCompose(seen -> operations.start(planner.apply(seen.picture()), OperationPace.FULL))
+                .thenApply(planner)
+                // the snapshot may have been older than the end of a move
+                .thenCompose(plan -> plan.isEmpty()
+                        ? CompletableFuture.completedFuture(false)
+                        : operations.start(plan, OperationPace.FULL).thenApply(any -> true))
                 .whenComplete((begun, failure) -> {
                     if (failure != null) {
                         windowThread.execute(() -> onFailure.accept(failure));
@@ -197,8 +230,9 @@ final class PlacementRepair {
                 });
     }
 
+    /** A broken move can keep the cluster down although every node is back. */
     private static boolean areAllBack(DeploymentSnapshot now) {
-        return Completeness.isWhole(now)
+        return (now.topology().markedSlots().isEmpty() ? Completeness.isWhole(now) : Completeness.areAllNodesUp(now))
                 && now.topology().nodes().stream()
                         .noneMatch(node -> node.has(NodeFlag.FAIL) || node.has(NodeFlag.PFAIL));
     }

@@ -180,13 +180,15 @@ public final class RunningOperationViewModel {
         act(port -> port.setPace(pace));
     }
 
-    /** Stages the rollback; a stopped operation is cancelled first. After a refusal the operation stays, so that the user can try again. */
+    /** Stages the rollback, and cancels a stopped operation. A failed one stays if the rollback is refused, so that the user can try again. */
     public void stageUndo() {
-        Optional<OperationSummary> operation = shown.get();
-        if (operation.filter(OperationSummary::isStopped).isPresent()) {
-            cancel();
-        }
-        operation.ifPresent(known -> staged.stageRollback(known.progress().state(), this::dismiss));
+        shown.get().ifPresent(operation -> {
+            boolean hasFailed = operation.phase() == OperationPhase.FAILED;
+            if (operation.isStopped() && !hasFailed) {
+                cancel();
+            }
+            staged.stageRollback(operation.progress().state(), hasFailed ? this::end : this::dismiss);
+        });
     }
 
     /** Ends an operation that has failed, and shows it no longer. */

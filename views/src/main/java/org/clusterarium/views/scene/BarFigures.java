@@ -117,6 +117,10 @@ final class BarFigures {
 
     private void refused(SlotRange range, Phrase reason) {
         Box box = piece(range, MIN_TROUBLE_WIDTH);
+        // unreadable slots lie inside a range that has a label, and half a number would be a wrong one
+        figures.removeIf(figure -> figure instanceof Figure.Text text
+                && text.box().left() < box.right()
+                && box.left() < text.box().right());
         figures.add(new Rect(box, CORNER, Style.line(Ink.of(Token.DANGER), 1).on(Ink.of(Token.DANGER_SURFACE))));
         figures.add(new Hatch(box, new Ink(Token.DANGER, 0.35)));
         // the reason matters more than the numbers

@@ -218,7 +218,7 @@ public final class OperationRun implements AutoCloseable {
                 known == null
                         ? StepContext.ask(context, plan, now, options)
                         : new StepContext(context, plan, now, known, options),
-                OperationRunner::run);
+                plan.kind() == Plan.PlanKind.UNDO ? OperationRunner::rollBack : OperationRunner::run);
     }
 
     /** Prepares an attempt that resumes after a pause, failure or interruption. */

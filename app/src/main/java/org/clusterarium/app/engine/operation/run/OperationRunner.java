@@ -33,7 +33,6 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
-import org.clusterarium.model.operation.Succession;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -163,7 +162,10 @@ public final class OperationRunner {
                 throw new RefusedException(why);
             });
         }
-        reopenBrokenMoves(recovery);
+        reopenBrokenMoves(recovery.steps().stream()
+                .filter(StepAdvice::isOpen)
+                .map(StepAdvice::resumeAs)
+                .toList());
         advice = byStep;
         slotsMovedEarlier = state.steps(StepStatus.DONE).stream()
                 .mapToInt(OperationRunner::slots)
@@ -175,11 +177,16 @@ public final class OperationRunner {
         return run();
     }
 
-    private void reopenBrokenMoves(Recovery recovery) throws IOException {
-        for (StepAdvice one : recovery.steps()) {
-            boolean hasOtherMaster = !Succession.masters(one.resumeAs())
-                    .equals(Succession.masters(one.step().step()));
-            if (one.isOpen() && hasOtherMaster && one.resumeAs() instanceof PlanStep.MoveSlots(var move)) {
+    /** Runs a rollback. Blocks, and ends as {@link #run()} does. */
+    OperationState rollBack() throws IOException {
+        context.follow(state, inbox::add);
+        reopenBrokenMoves(context.plan().steps());
+        return run();
+    }
+
+    private void reopenBrokenMoves(List<PlanStep> steps) throws IOException {
+        for (PlanStep step : steps) {
+            if (step instanceof PlanStep.MoveSlots(var move)) {
                 // if this fails, the move meets the same trouble and reports it
                 prepare(new ReopenSlotsStep(context, move));
             }

@@ -124,8 +124,11 @@ public final class OperationService implements SessionWork {
         } else if (plan.kind() == PlanKind.BACKUP) {
             new BackupFiles(context.backups()).setAside();
         }
-        OperationRun next =
-                OperationRun.begin(context, journals, plan, now, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
+        RunnerOptions options = currentRun()
+                .map(last -> new UnfinishedWork(context.gateway(), last.state(), now)
+                        .optionsFor(plan, RunnerOptions.DEFAULT))
+                .orElse(RunnerOptions.DEFAULT);
+        OperationRun next = OperationRun.begin(context, journals, plan, now, options, pace, OperationListener.NONE);
         return launch(next, next.attempt(now));
     }
 

@@ -30,6 +30,7 @@ import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.operation.SlotSituation;
 import org.clusterarium.model.operation.Successor;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
@@ -52,6 +53,16 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     RunnerOptions resumeOptions(RunnerOptions options) {
         return options.withMove(options.move().withOwnCopies(!state.metForeignKeys()))
                 .withRelayed(uninterruptedMasters());
+    }
+
+    /** The options for the next plan. A rollback or a repair of this operation's slots meets its copies, and treats them as a resumption would. */
+    RunnerOptions optionsFor(Plan next, RunnerOptions options) {
+        boolean cleansUp = (next.kind() == Plan.PlanKind.UNDO || next.kind() == Plan.PlanKind.FIX)
+                && state.phase() == OperationState.OperationPhase.CANCELLED
+                && next.movedSlots()
+                        .minus(state.operation().plan().movedSlots())
+                        .isEmpty();
+        return cleansUp ? resumeOptions(options) : options;
     }
 
     /**

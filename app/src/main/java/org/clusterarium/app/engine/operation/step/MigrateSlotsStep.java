@@ -2,10 +2,12 @@ package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.KeyWeights;
 import org.clusterarium.app.engine.operation.KeyWeights.ScanPace;
@@ -74,17 +76,13 @@ final class MigrateSlotsStep implements Step {
                 .allDatabases(move.source());
         rights.at(move.target(), "cluster|nodes", "cluster|setslot", "cluster|countkeysinslot")
                 .asMigrateTarget(move.target());
-        if (hasOpenSlots() && !options.move().replace() && !options.move().ownCopies()) {
+        boolean isOpen = Stream.of(move.source(), move.target())
+                .flatMap(end -> context.now().node(end).stream())
+                .anyMatch(end -> !end.markedSlots().and(move.slots()).isEmpty());
+        if (isOpen && !options.move().replace() && !options.move().ownCopies()) {
             // another process opened the slots and may have left copies: identical ones are sent again
             rights.at(move.source(), "dump").at(move.target(), "asking", "exists", "dump");
         }
-    }
-
-    /** Whether one end had marked some of the slots when this attempt began. */
-    boolean hasOpenSlots() {
-        return Stream.of(move.source(), move.target())
-                .flatMap(end -> context.now().node(end).stream())
-                .anyMatch(end -> !end.markedSlots().and(move.slots()).isEmpty());
     }
 
     @Override
@@ -185,7 +183,7 @@ final class MigrateSlotsStep implements Step {
      * Commands that tell the target who owns the slots it imports; it ignores gossip about them ({@code cluster.c}, clusterUpdateSlotsConfigWith).
      * After a failover of the source it would consider them unowned, and serve no slot at all.
      */
-    private static List<NodeCommand> ownerCorrections(
+    static List<NodeCommand> ownerCorrections(
             ClusterNode target, ClusterTopology fromTarget, ClusterTopology fromSource) {
         SlotSet importing = SlotSet.ofSlots(target.openSlots().stream()
                 .filter(open -> open.direction() == OpenSlot.Direction.IMPORTING)
@@ -304,8 +302,18 @@ final class MigrateSlotsStep implements Step {
                 : new RefusedException(
                         PlanObstacle.SLOTS_FAILED,
                         firstRanges(SlotSet.ofSlots(failures.keySet())),
-                        failures.values().stream().distinct().limit(MAX_LISTED).toList(),
+                        firstReasons(failures.values()),
                         ended.slotsWithCopies());
+    }
+
+    /** Each slot names another foreign key, and one example is enough. */
+    private static List<Reason> firstReasons(Collection<Reason> all) {
+        Predicate<Reason> isForeignKey = reason -> reason.what() == PlanObstacle.FOREIGN_KEY;
+        return Stream.concat(
+                        all.stream().filter(isForeignKey).limit(1),
+                        all.stream().filter(isForeignKey.negate()).distinct())
+                .limit(MAX_LISTED)
+                .toList();
     }
 
     /** A server that stops answering fails hundreds of ranges, whose list would hide the reason. */

@@ -20,6 +20,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -82,9 +83,14 @@ final class MisplacedKeys {
      */
     private Optional<NodeReply> mark() {
         ClusterTopology view = io.view(node);
-        SlotSet own = StepIo.ownEntry(view, node).slots().and(slots);
+        ClusterNode self = StepIo.ownEntry(view, node);
+        SlotSet own = self.slots().and(slots);
         if (!own.isEmpty()) {
             throw new RefusedException(PlanObstacle.OWNS_AGAIN, node, own.toString());
+        }
+        if (self.openSlots().stream().anyMatch(open -> !slots.contains(open.slot()) && view.hasLostPeer(open))) {
+            // these other slots would keep the node in CLUSTERDOWN
+            io.ask(node, MigrateSlotsStep.ownerCorrections(self, view, io.view(owner)));
         }
         return setSlots(slots.minus(view.slotsOf(owner)), "NODE", owner.value())
                 .or(() -> setSlots(slots, "IMPORTING", owner.value()));

@@ -32,7 +32,7 @@ final class MoveKeysStep implements Step {
                         "asking",
                         "dump")
                 .allDatabases(step.source());
-        rights.at(step.owner(), "dump").asMigrateTarget(step.owner());
+        rights.at(step.owner(), "cluster|nodes", "dump").asMigrateTarget(step.owner());
     }
 
     @Override

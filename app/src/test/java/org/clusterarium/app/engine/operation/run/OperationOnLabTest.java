@@ -29,11 +29,14 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.operation.Rollbacks;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.BackupPlanner;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -161,6 +164,13 @@ class OperationOnLabTest {
             if (replicas == 0) {
                 Await.until("it fails", () -> state(operations).phase() == OperationPhase.FAILED);
                 assertThat(state(operations).unverifiedReasons()).isNotEmpty();
+                ClusterSurvey seen = done(operations.inspection().survey(Set.of()));
+                assertThatThrownBy(() -> Rollbacks.plan(
+                                state(operations),
+                                seen.picture(),
+                                seen.observation().views(),
+                                true))
+                        .hasMessageContaining("does not answer");
                 done(lab.inject(new Fault.BootNode(target)));
                 Await.until(
                         "it is back", () -> lab.latest().health().coveredSlots().equals(SlotSet.ALL));
@@ -215,6 +225,70 @@ class OperationOnLabTest {
                             .complaint()
                             .equals(redirect));
             assertThat(operations.current().orElseThrow().doneSlots()).isLessThan(500);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCancelledMoveWhoseSourceHasDiedCanBeUndoneOrFixed(boolean undoes) {
+        VirtualLab.Options six = new VirtualLab.Options("test", new LabOptions(3, 3, 1, 7_000, 1_000), 19);
+        try (SimulatedSession session = SimulatedSession.start(six, OperationOnLabTest::work)) {
+            VirtualLab lab = done(session.lab());
+            Operations operations = lab.operations().orElseThrow();
+            ClusterTopology before = picture(operations).topology();
+            ClusterNode target = before.masters().get(0);
+            ClusterNode source = before.masters().get(1);
+            ClusterNode successor = before.replicasOf(source.id()).getFirst();
+            Plan plan = reshard(operations, 1_000);
+            done(operations.start(plan, new OperationPace(0, 2)));
+            Await.until("some have moved", () -> well(operations).doneSlots() > 0);
+            operations.cancel();
+            Await.until("it has ended", () -> state(operations).phase() == OperationPhase.CANCELLED);
+            int slot = plan.movedSlots().ranges().getLast().last() - 1;
+            for (int open : List.of(slot, slot + 1)) {
+                send(
+                        lab,
+                        target,
+                        "CLUSTER",
+                        "SETSLOT",
+                        "" + open,
+                        "IMPORTING",
+                        source.id().value());
+            }
+            String kept = HashTags.of(slot) + "kept";
+            String rewritten = HashTags.of(slot) + "rewritten";
+            for (String key : List.of(kept, rewritten)) {
+                send(lab, source, "SET", key, "old");
+                send(
+                        lab,
+                        source,
+                        "MIGRATE",
+                        target.address().host(),
+                        "" + target.address().port(),
+                        key,
+                        "0",
+                        "1000");
+            }
+            done(lab.inject(new Fault.KillNode(source.id())));
+            Await.until(
+                    "the replica takes writes",
+                    () -> send(lab, successor, "SET", rewritten, "new").isOk());
+
+            ClusterSurvey seen = done(operations.inspection().survey(Set.of()));
+            run(
+                    operations,
+                    undoes
+                            ? Rollbacks.plan(
+                                    state(operations),
+                                    seen.picture(),
+                                    seen.observation().views(),
+                                    true)
+                            : FixPlanner.plan(new FixPlanner.FixRequest(seen.observation(), seen.holdings(), Set.of()))
+                                    .plan());
+
+            assertThat(send(lab, successor, "GET", kept).text()).contains("old");
+            assertThat(send(lab, successor, "GET", rewritten).text()).contains("new");
+            assertThat(send(lab, target, "CLUSTER", "INFO").exact()).contains("cluster_state:ok");
         }
     }
 
