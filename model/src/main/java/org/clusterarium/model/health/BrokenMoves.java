@@ -1,4 +1,6 @@
 package org.clusterarium.model.health;
+import java.util.HashSet;
+import java.util.Set;
 
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +49,10 @@ final class BrokenMoves {
     /** Whether those findings stay, because an operation moves keys, or no survey has shown its result. Its marks hide them from surveys meanwhile. */
     private boolean isRepairing;
 
-    /** The time of the last snapshot that was searched for orphaned slots. */
+    /** The held findings whose slots were all open at their master during the repair. */
+private final Set<Finding> openedByRepair = new HashSet<>();
+
+/** The time of the last snapshot that was searched for orphaned slots. */
     private long searchedMicros;
 
     private boolean isInOutage;
@@ -59,7 +64,7 @@ final class BrokenMoves {
     void note(DeploymentSnapshot now, HealthState state) {
         isInOutage = state == HealthState.OUTAGE && !isRepairing;
         if (now.timeMicros() != searchedMicros) {
-            searchedMicros = now.timeMicros();
+            searchedMicros = now.timeMicros(); dropRepaired(now);
             noteBroken(SlotSet.union(now.topology().masters().stream().map(now::orphanedSlots)));
         }
         if (isInOutage && hasOpenSlots(now)) {
@@ -69,7 +74,20 @@ final class BrokenMoves {
         isSurveyAfterOutage &= !isInOutage;
     }
 
-    private void noteBroken(SlotSet broken) {
+    /** A repair closes slots only after it has moved their keys. The next count takes seconds, and would make the outage look longer. */
+private void dropRepaired(DeploymentSnapshot now) {
+ openedByRepair.retainAll(isRepairing ? unreadable : List.of());
+ for (Finding finding : unreadable) {
+  if (isRepairing && finding instanceof SlotFinding.KeysStranded stranded && now.answers(stranded.node())) {
+   now.topology().node(stranded.node()).filter(ClusterNode::isMaster).ifPresent(holder -> noteMarks(stranded, holder.markedSlots())); } } }
+
+private void noteMarks(SlotFinding.KeysStranded stranded, SlotSet marked) {
+ if (stranded.slots().minus(marked).isEmpty()) { openedByRepair.add(stranded); }
+ else if (stranded.slots().and(marked).isEmpty() && openedByRepair.remove(stranded)) {
+  unreadable = unreadable.stream().filter(other -> !other.equals(stranded)).toList();
+  slots = slots.minus(stranded.slots()); } }
+
+private void noteBroken(SlotSet broken) {
         needsCount |= !broken.isEmpty();
         slots = slots.plus(broken);
     }
@@ -182,8 +200,7 @@ final class BrokenMoves {
         } else {
             unreadable = findings.stream().filter(BrokenMoves::isUnreadable).toList();
         }
-        if (needsSurvey
-                && !isMovingKeys
+        if (needsSurvey && !slots.isEmpty() && !isMovingKeys
                 && findings.stream().noneMatch(finding -> finding.state() == HealthState.OUTAGE)) {
             findings.addFirst(new SlotFinding.KeysUnchecked(slots));
         }

@@ -7,7 +7,6 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -37,12 +36,7 @@ final class StartView extends HBox {
         // allow any height: wrapped texts would ask for more, and the page would cover the top bar
         setMinHeight(0);
         getStyleClass().add("start-view");
-        // with large type, the card is higher than a small screen
-        ScrollPane scrolled = new ScrollPane(card);
-        scrolled.setFitToHeight(true);
-        scrolled.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        scrolled.setMinWidth(USE_PREF_SIZE);
-        getChildren().setAll(scrolled, picture);
+        getChildren().setAll(card, picture);
         // rebuild the card for each service: the application provides them one after the other while it starts
         List<Subscription> offers = List.of(
                 window.connections().subscribe(known -> show()),

@@ -273,7 +273,15 @@ class RunningOperationViewModelTest {
         assertThat(running.isHandOverUnsafe().getValue()).isTrue();
     }
 
-    @Test
+    @Test void aRefusedRollbackKeepsTheFailedOperation() {
+ happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
+
+ running.stageUndo();
+
+ assertThat(operations.staged().problem().get()).isPresent();
+ assertThat(port.asked()).doesNotContain("cancel"); }
+
+@Test
     void aRefusedUndoCanBeTriedAgain() {
         port.finishSteps(4);
         running.pulse(0);
