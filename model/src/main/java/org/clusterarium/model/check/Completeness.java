@@ -17,7 +17,7 @@ public final class Completeness {
         return snapshot.health().ok() && isServed(snapshot) && areAllNodesUp(snapshot);
     }
 
-    /** Whether every node answers and every replica follows its master, whatever the state of the slots. */
+    /** Whether every node answers and every replica follows its master. Slots may still be unserved. */
     public static boolean areAllNodesUp(DeploymentSnapshot snapshot) {
         return snapshot.topology().nodes().stream().allMatch(node -> isHealthy(node, snapshot));
     }

@@ -162,6 +162,11 @@ public sealed interface ReplicationFinding extends Finding {
     @WireName("LastCopy")
     record LastCopy(NodeId holder, long keys, NodeId master) implements ReplicationFinding {}
 
+    /** A replaced master was lost while it imported slots. If it starts with those marks, it can take its old slots back. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
+    @WireName("MayRetakeSlots")
+    record MayRetakeSlots(NodeId node) implements ReplicationFinding {}
+
     /**
      * Clients of these users cannot log in to the master. Servers do not replicate their users, so it may have taken over without them.
      *

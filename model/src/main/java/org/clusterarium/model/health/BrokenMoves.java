@@ -1,11 +1,11 @@
 package org.clusterarium.model.health;
-import java.util.HashSet;
-import java.util.Set;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
@@ -50,9 +50,9 @@ final class BrokenMoves {
     private boolean isRepairing;
 
     /** The held findings whose slots were all open at their master during the repair. */
-private final Set<Finding> openedByRepair = new HashSet<>();
+    private final Set<Finding> openedByRepair = new HashSet<>();
 
-/** The time of the last snapshot that was searched for orphaned slots. */
+    /** The time of the last snapshot that was searched for orphaned slots. */
     private long searchedMicros;
 
     private boolean isInOutage;
@@ -64,7 +64,8 @@ private final Set<Finding> openedByRepair = new HashSet<>();
     void note(DeploymentSnapshot now, HealthState state) {
         isInOutage = state == HealthState.OUTAGE && !isRepairing;
         if (now.timeMicros() != searchedMicros) {
-            searchedMicros = now.timeMicros(); dropRepaired(now);
+            searchedMicros = now.timeMicros();
+            dropRepaired(now);
             noteBroken(SlotSet.union(now.topology().masters().stream().map(now::orphanedSlots)));
         }
         if (isInOutage && hasOpenSlots(now)) {
@@ -75,19 +76,29 @@ private final Set<Finding> openedByRepair = new HashSet<>();
     }
 
     /** A repair closes slots only after it has moved their keys. The next count takes seconds, and would make the outage look longer. */
-private void dropRepaired(DeploymentSnapshot now) {
- openedByRepair.retainAll(isRepairing ? unreadable : List.of());
- for (Finding finding : unreadable) {
-  if (isRepairing && finding instanceof SlotFinding.KeysStranded stranded && now.answers(stranded.node())) {
-   now.topology().node(stranded.node()).filter(ClusterNode::isMaster).ifPresent(holder -> noteMarks(stranded, holder.markedSlots())); } } }
+    private void dropRepaired(DeploymentSnapshot now) {
+        openedByRepair.retainAll(isRepairing ? unreadable : List.of());
+        for (Finding finding : unreadable) {
+            if (isRepairing && finding instanceof SlotFinding.KeysStranded stranded && now.answers(stranded.node())) {
+                now.topology()
+                        .node(stranded.node())
+                        .filter(ClusterNode::isMaster)
+                        .ifPresent(holder -> noteMarks(stranded, holder.markedSlots()));
+            }
+        }
+    }
 
-private void noteMarks(SlotFinding.KeysStranded stranded, SlotSet marked) {
- if (stranded.slots().minus(marked).isEmpty()) { openedByRepair.add(stranded); }
- else if (stranded.slots().and(marked).isEmpty() && openedByRepair.remove(stranded)) {
-  unreadable = unreadable.stream().filter(other -> !other.equals(stranded)).toList();
-  slots = slots.minus(stranded.slots()); } }
+    private void noteMarks(SlotFinding.KeysStranded stranded, SlotSet marked) {
+        if (stranded.slots().minus(marked).isEmpty()) {
+            openedByRepair.add(stranded);
+        } else if (stranded.slots().and(marked).isEmpty() && openedByRepair.remove(stranded)) {
+            unreadable =
+                    unreadable.stream().filter(other -> !other.equals(stranded)).toList();
+            slots = slots.minus(stranded.slots());
+        }
+    }
 
-private void noteBroken(SlotSet broken) {
+    private void noteBroken(SlotSet broken) {
         needsCount |= !broken.isEmpty();
         slots = slots.plus(broken);
     }
@@ -200,7 +211,9 @@ private void noteBroken(SlotSet broken) {
         } else {
             unreadable = findings.stream().filter(BrokenMoves::isUnreadable).toList();
         }
-        if (needsSurvey && !slots.isEmpty() && !isMovingKeys
+        if (needsSurvey
+                && !slots.isEmpty()
+                && !isMovingKeys
                 && findings.stream().noneMatch(finding -> finding.state() == HealthState.OUTAGE)) {
             findings.addFirst(new SlotFinding.KeysUnchecked(slots));
         }

@@ -16,6 +16,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.HealthCheck;
+import org.clusterarium.model.check.LostImporters;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.Progress;
@@ -84,6 +85,8 @@ public final class HealthRules {
         evidence.polled.ifPresent(polled -> LastCopies.find(polled.now(), polled.timeline()).stream()
                 .filter(copy -> !findings.contains(copy))
                 .forEach(findings::addFirst));
+        evidence.polled.ifPresent(polled -> LostImporters.find(polled.now(), polled.timeline())
+                .forEach(node -> findings.add(new ReplicationFinding.MayRetakeSlots(node))));
         evidence.polled.ifPresent(polled -> addUsersOfLostMasters(findings, evidence, polled));
 
         findings.addAll(findingsOfStoredState(evidence));

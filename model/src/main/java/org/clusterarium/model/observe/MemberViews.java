@@ -254,11 +254,12 @@ public final class MemberViews {
      * those that were never away). Ties go to the smallest address, so that equal views do not alternate.
      */
     static final class MajorityView {
-        private static final Comparator<NodeObservation> BY_KNOWLEDGE = Comparator.comparing(
+        private static final Comparator<NodeObservation> BY_EPOCHS = Comparator.comparing(
                         (NodeObservation observation) -> observation.view().hasMajority())
                 .thenComparingLong(observation -> observation.cluster().currentEpoch())
-                .thenComparingLong(MajorityView::newestConfigEpoch)
-                .thenComparingInt(MajorityView::slotsWithOwner)
+                .thenComparingLong(MajorityView::newestConfigEpoch);
+        private static final Comparator<NodeObservation> BY_KNOWLEDGE = Comparator.comparingInt(
+                        MajorityView::slotsWithOwner)
                 .thenComparingInt(observation -> observation.view().nodes().size())
                 .thenComparing(MajorityView::suspected, Comparator.reverseOrder())
                 .thenComparing(observation -> observation.address().hostAndPort(), Comparator.reverseOrder());
@@ -266,7 +267,26 @@ public final class MemberViews {
         private MajorityView() {}
 
         static Optional<NodeObservation> among(List<NodeObservation> observations) {
-            return observations.stream().max(BY_KNOWLEDGE);
+            List<ClusterNode> owners = observations.stream()
+                    .flatMap(one -> one.self().stream())
+                    .filter(self -> !self.slots().isEmpty())
+                    .toList();
+            return observations.stream()
+                    .max(BY_EPOCHS
+                            .thenComparing(one -> !hasMissedPromotion(one, owners))
+                            .thenComparing(BY_KNOWLEDGE));
+        }
+
+        /** Whether a node lists the owner of other slots as its own replica. An old master that raises its epoch at the start has the highest one, but old roles. */
+        private static boolean hasMissedPromotion(NodeObservation one, List<ClusterNode> owners) {
+            return one.self()
+                    .filter(self -> one.view().replicasOf(self.id()).stream()
+                            .anyMatch(replica -> owners.stream()
+                                    .anyMatch(owner -> owner.id().equals(replica.id())
+                                            && !owner.slots()
+                                                    .minus(self.slots())
+                                                    .isEmpty())))
+                    .isPresent();
         }
 
         private static long suspected(NodeObservation observation) {

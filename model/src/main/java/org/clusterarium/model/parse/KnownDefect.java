@@ -52,6 +52,12 @@ public enum KnownDefect {
      */
     SETSLOT_WAITS(Product.VALKEY, 8, 0),
     /**
+     * A replaced master that starts with IMPORTING marks in its nodes.conf can raise its epoch and take all of its old slots back. Its successor then deletes their
+     * keys. Workaround: the user is told to delete the marks before the start. Source: seen on Valkey 8.1.1 and 9.1.2:
+     * findings/returning-target-of-a-move-takes-its-old-slots-back.sh.
+     */
+    SLOTS_RETAKEN(Product.VALKEY, 8, 0),
+    /**
      * A master that hears of a slot's new owner by CLUSTER SETSLOT before the bus can mark the slot as unclaimed for good. If the slot moves to that master later, a
      * late message of the source takes it away again and deletes its keys. Workaround: the last slot of each wave is announced only by the bus, which clears the
      * marks. Source: seen on Redis 7.0.15: findings/slot-that-moves-back-loses-its-keys.sh. By {@code cluster.c}, it affects 7.0.13 to 7.0.15 and 7.2.0 to 7.2.3.

@@ -45,7 +45,7 @@ class HealthTest {
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers
             SentinelRightsMissing WatchedReplicaDown
             AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites ReplicaEpochOld ReplicaLoginRefused
-            AofMissing NetworkCut BacklogFillsMemory NodeTimeoutShort NoElection StillFlagged LastCopy MasterLostKeys PasswordsDiffer MasterLacksUsers ReplicaAclRefuses
+            AofMissing NetworkCut BacklogFillsMemory NodeTimeoutShort NoElection StillFlagged LastCopy MayRetakeSlots MasterLostKeys PasswordsDiffer MasterLacksUsers ReplicaAclRefuses
             """,
             HealthState.MAINTENANCE,
             """

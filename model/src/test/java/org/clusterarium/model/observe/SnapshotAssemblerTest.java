@@ -285,6 +285,28 @@ class SnapshotAssemblerTest {
                 .containsExactly(new OpenSlot(5, OpenSlot.Direction.MIGRATING, B));
     }
 
+    /** The old master has raised its epoch without a vote, and still has the roles of its nodes.conf. */
+    @Test
+    void aReturnedMasterDoesNotMakeItsSuccessorLookLikeAReplica() {
+        String stale = view(WHOLE, A).replace("1 connected", "5 connected");
+        String informed = view(PROMOTED, B)
+                .replace("5461-10922", "5462-10922")
+                .replace("0-5460", "5461")
+                .replace("master,fail - 0 0 1 disconnected", "master - 0 0 5 connected 0-5460");
+        String own = view(PROMOTED, R).replace("5461-10922", "5462-10922").replace("0-5460", "0-5461");
+
+        DeploymentSnapshot now = SnapshotAssembler.assemble(
+                DeploymentSnapshot.EMPTY,
+                List.of(
+                        observation("127.0.0.11", 7000, stale, 5, false, 100),
+                        observation("127.0.0.12", 7000, informed, 5, true, 100),
+                        observation("127.0.0.12", 7001, own, 4, true, 100)),
+                lab(false),
+                1_000);
+
+        assertThat(now.topology().replicasOf(A)).isEmpty();
+    }
+
     private static DeploymentSnapshot whole() {
         return SnapshotAssembler.assemble(
                 DeploymentSnapshot.EMPTY,

@@ -3,6 +3,7 @@ package org.clusterarium.views.chaos;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.clusterarium.model.check.LostImporters;
 import org.clusterarium.model.check.RecentLoss;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.Situation;
@@ -48,13 +49,23 @@ public final class MomentWriter {
                                 list(it.masters(), names),
                                 it.masters().size(),
                                 slots(it.slots()))
-                        : write(situation, names))
+                        : writeWithWarning(situation, names, shown, timeline))
                 .orElseGet(() -> groups.write(timeline, shown, nowMicros, names));
         return RecentLoss.at(timeline, nowMicros).stream()
                 .findFirst()
                 .map(loss -> lostKeys(loss, names))
                 .map(loss -> new MomentSentence(new MomentSentence(loss, state.now()).whole(), state.next()))
                 .orElse(state);
+    }
+
+    /** Does not promise that an old master becomes a replica if it may take its slots back. */
+    private MomentSentence writeWithWarning(
+            Situation situation, NodeNames names, DeploymentSnapshot shown, Timeline timeline) {
+        MomentSentence usual = write(situation, names);
+        return situation instanceof Situation.Replaced it
+                        && LostImporters.find(shown, timeline).contains(it.former())
+                ? new MomentSentence(usual.now(), messages.get("moment.replaced.importing", names.of(it.former())))
+                : usual;
     }
 
     /** The words of the finding. {@link FindingWords#what} reads its fields by reflection, which the web page lacks. */

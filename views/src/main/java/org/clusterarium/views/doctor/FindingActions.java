@@ -124,6 +124,8 @@ final class FindingActions {
             case ReplicationFinding.PasswordsDiffer f -> createUser(f.server(), f.users());
             case ReplicationFinding.NoAutomaticFailover _ -> Optional.of(new FindingAction.AddSentinelAddresses());
             case ReplicationFinding.MasterLostKeys _ -> showPage("history");
+            case ReplicationFinding.MayRetakeSlots f
+            when cluster.slotsOf(f.node()).isEmpty() -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.node()));
             case ReplicationFinding.ReplicaMissing _ -> openWizard(WizardKind.ADD_NODE, Optional.empty());
             case ReplicationFinding.ReplicaLacksKeys f -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.replica()));
             case ReplicationFinding.ReplicaTooSmall _ -> configure("maxmemory");

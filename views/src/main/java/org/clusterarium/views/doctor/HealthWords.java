@@ -100,6 +100,7 @@ public final class HealthWords {
     static boolean isUrgent(Finding finding) {
         return finding instanceof ReplicationFinding.LastCopy
                 || finding instanceof ReplicationFinding.MasterLostKeys
+                || finding instanceof ReplicationFinding.MayRetakeSlots
                 || finding instanceof ReplicationFinding.MasterLacksUsers
                 || finding instanceof SlotFinding.StrayKeys
                 || finding instanceof ServiceFinding.ReadOnly

@@ -140,6 +140,11 @@ final class ReportWriter {
                         || all.stream()
                                 .noneMatch(other -> other instanceof SlotFinding.SlotsOfFailedOwner lost
                                         && lost.owner().equals(down.node())))
+                // that card would advise a plain start
+                .filter(finding -> !(finding instanceof MembershipFinding.NodeFailed down
+                        && all.stream()
+                                .anyMatch(other -> other instanceof ReplicationFinding.MayRetakeSlots risky
+                                        && risky.node().equals(down.node()))))
                 .toList();
     }
 

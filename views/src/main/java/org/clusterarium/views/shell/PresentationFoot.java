@@ -26,8 +26,9 @@ final class PresentationFoot extends VBox {
         ObservableValue<Boolean> isWatching = time.moment().deployment().map(Optional::isPresent);
         sentence.visibleProperty().bind(isWatching);
         timeline.visibleProperty().bind(isWatching);
-// the start page needs their room
-sentence.managedProperty().bind(isWatching); timeline.managedProperty().bind(isWatching);
+        // the start page needs their room
+        sentence.managedProperty().bind(isWatching);
+        timeline.managedProperty().bind(isWatching);
     }
 
     /** Takes the sentence out, so that it stands below the picture only. A lesson beside both then has more room. */

@@ -2,12 +2,17 @@ package org.clusterarium.views.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -117,6 +122,64 @@ class MomentWriterTest {
                 new TraceEvent.VoteGranted(now, SampleDeployment.HOST03_6381, SampleDeployment.HOST03_6382, epoch));
 
         assertThat(writer.write(split, now).next()).endsWith("it must wait for a new election.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "valkey 8.1.1,importing,UNKNOWN,true",
+        "valkey 9.1.2,migrating,UNKNOWN,true",
+        "valkey 9.1.2,migrating,KILLED,false",
+        "valkey 8.1.1,growing,UNKNOWN,true",
+        "valkey 8.1.1,none,UNKNOWN,false",
+        "redis 8.0.6,importing,UNKNOWN,false"
+    })
+    void aLostTargetOfAMoveGetsAWarningInPlaceOfThePromise(
+            String version, String sign, ProcessState process, boolean warns) {
+        Timeline failover = new SampleDeployment(SampleDeployment.END).timeline();
+        long now = SampleDeployment.KILL + 9_000_000;
+        RecordedTimeline past = new RecordedTimeline();
+        for (DeploymentSnapshot poll : failover.snapshots(0, now + 1)) {
+            var nodes = new LinkedHashMap<>(poll.nodes());
+            nodes.computeIfPresent(
+                    SampleDeployment.HOST02_6381,
+                    (id, it) -> new NodeStatus(
+                            id,
+                            process,
+                            it.reachable(),
+                            Math.min(poll.timeMicros(), SampleDeployment.KILL),
+                            it.keys(),
+                            0,
+                            0,
+                            0,
+                            it.lagBytes(),
+                            false,
+                            version,
+                            false));
+            String shown = poll.timeMicros() < SampleDeployment.KILL ? sign : "none";
+            past.append(poll.withNodes(nodes)
+                    .with(poll.topology()
+                            .with(poll.topology().nodes().stream()
+                                    .map(node -> withSignOfMove(node, shown))
+                                    .toList())));
+        }
+        failover.events(0, now).forEach(past::append);
+
+        assertThat(writer.write(past, now).next())
+                .startsWith(warns ? "Before you start 02:6381" : "When 02:6381 returns");
+    }
+
+    private static ClusterNode withSignOfMove(ClusterNode node, String sign) {
+        var source = SampleDeployment.HOST01_6381;
+        var target = SampleDeployment.HOST02_6381;
+        if (!node.id().equals(sign.equals("migrating") ? source : target)) {
+            return node;
+        }
+        return switch (sign) {
+            case "importing" -> node.withOpenSlots(List.of(new OpenSlot(0, OpenSlot.Direction.IMPORTING, source)));
+            case "migrating" -> node.withOpenSlots(List.of(new OpenSlot(0, OpenSlot.Direction.MIGRATING, target)));
+            case "growing" -> node.withSlots(node.slots().minus(SlotSet.of(new SlotRange(6000, 6009))));
+            default -> node;
+        };
     }
 
     private static String write(Situation situation, Locale language) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -68,5 +69,16 @@ class ReportWriterTest {
                         HealthJudge.verdict(diagnosis, now, Optional.empty(), AlarmSuppression.NONE),
                         NodeNames.of(now))
                 .cards();
+    }
+
+    @Test
+    void noCardAdvisesAPlainStartOfAMasterThatMayRetakeItsSlots() {
+        List<DoctorReport.Card> cards = cards(
+                LINK_DOWN,
+                new MembershipFinding.NodeFailed(MASTER, List.of()),
+                new ReplicationFinding.MayRetakeSlots(MASTER));
+
+        assertThat(cards).hasSize(2);
+        assertThat(cards.getFirst().help()).contains("[slot-<-id]");
     }
 }

@@ -273,15 +273,17 @@ class RunningOperationViewModelTest {
         assertThat(running.isHandOverUnsafe().getValue()).isTrue();
     }
 
-    @Test void aRefusedRollbackKeepsTheFailedOperation() {
- happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
+    @Test
+    void aRefusedRollbackKeepsTheFailedOperation() {
+        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
 
- running.stageUndo();
+        running.stageUndo();
 
- assertThat(operations.staged().problem().get()).isPresent();
- assertThat(port.asked()).doesNotContain("cancel"); }
+        assertThat(operations.staged().problem().get()).isPresent();
+        assertThat(port.asked()).doesNotContain("cancel");
+    }
 
-@Test
+    @Test
     void aRefusedUndoCanBeTriedAgain() {
         port.finishSteps(4);
         running.pulse(0);
