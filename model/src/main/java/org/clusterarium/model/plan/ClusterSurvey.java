@@ -73,6 +73,7 @@ public record ClusterSurvey(
 
         private final Map<Integer, Map<NodeId, Long>> keys = new TreeMap<>();
         private final Set<NodeId> silent;
+        private final Map<NodeId, SlotSet> copies = new TreeMap<>();
 
         /** @param keys by slot and node; nodes without keys may be left out */
         public SlotHoldings(Map<Integer, Map<NodeId, Long>> keys) {
@@ -87,6 +88,18 @@ public record ClusterSurvey(
         public SlotHoldings(Map<Integer, Map<NodeId, Long>> keys, Set<NodeId> silent) {
             this.silent = new TreeSet<>(silent);
             keys.forEach((slot, byNode) -> this.keys.put(slot, new TreeMap<>(byNode)));
+        }
+
+        /** Returns holdings that know, by node, the slots in which the owner has each of that node's keys too. */
+        public SlotHoldings withCopies(Map<NodeId, SlotSet> copied) {
+            SlotHoldings known = new SlotHoldings(keys, silent);
+            known.copies.putAll(copied);
+            return known;
+        }
+
+        /** Whether clients are known to find each of the node's keys in this slot at the owner. */
+        boolean hasOnlyCopies(int slot, NodeId node) {
+            return copies.getOrDefault(node, SlotSet.EMPTY).contains(slot);
         }
 
         /** Returns one of the masters that answered but did not report their key counts; empty if there is none. */

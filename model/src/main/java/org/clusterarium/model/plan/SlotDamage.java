@@ -120,6 +120,7 @@ final class SlotDamage {
                 .filter(owner -> stalled.contains(slot) || !owner.equals(sources.get(holder)))
                 .filter(owner ->
                         keys(slot, holder) > 0 && migratingTo(slot, owner).isEmpty())
+                .filter(owner -> !holdings.hasOnlyCopies(slot, holder))
                 .forEach(owner -> byOwner.merge(owner, SlotSet.ofSlots(List.of(slot)), SlotSet::plus)));
         return byOwner;
     }

@@ -171,11 +171,12 @@ public final class Inspector {
                             () -> silent.add(one.node()));
         }
         Map<NodeId, String> machines = hosts.isEmpty() ? new HostResolver().hostsOf(merged, sentinels) : hosts;
+        SlotHoldings counted = new SlotHoldings(holdings, silent);
         return new ClusterSurvey(
                         nowMicros.getAsLong(),
                         new ClusterObservation(views, machines, facts, epochs, configuration),
                         new ClusterPicture(merged, machines, facts, figures(merged, details)),
-                        new SlotHoldings(holdings, silent),
+                        counted.withCopies(new CopiedSlots(queries, answers, counted).find()),
                         troublesOfMembers(answers, merged))
                 .with(sentinels.isEmpty() ? sentinels : sentinels.with(promotionChecks(answers, facts)));
     }

@@ -480,6 +480,26 @@ class UnfitSuccessorTest {
         }
     }
 
+    @Test
+    void copiesAtATargetAreNoOutageWhileTheOwnerHasTheKeys() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                RemoteSession session = open(cluster.server(1), journals)) {
+            RedisProcess owner = cluster.server(2);
+            moveOneKey(owner, cluster.server(0));
+            owner.send("CLUSTER", "SETSLOT", SLOT_OF_FOO, "STABLE");
+            owner.send("SET", "{foo}other", "value");
+            ClusterSurvey moved = survey(session);
+            owner.send("SET", "foo", "value");
+            ClusterSurvey copied = survey(session);
+
+            assertThat(FixPlanner.brokenMoves(moved.observation(), moved.holdings(), SlotSet.ALL))
+                    .singleElement()
+                    .isInstanceOf(SlotFinding.KeysStranded.class);
+            assertThat(FixPlanner.brokenMoves(copied.observation(), copied.holdings(), SlotSet.ALL))
+                    .isEmpty();
+        }
+    }
+
     /** Moves the key {@code foo}, and leaves its slot open. */
     private static void moveOneKey(RedisProcess source, RedisProcess target) {
         source.send("SET", "foo", "value");
