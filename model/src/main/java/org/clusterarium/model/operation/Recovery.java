@@ -8,6 +8,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * The options for an interrupted operation: resume it, roll it back, or leave it.
@@ -37,13 +38,18 @@ public record Recovery(
      * @throws RefusedException while a node that may hold half-moved slots does not answer
      */
     public Plan requireRollBack() {
-        left.stream()
+        List<Reason> doubts = left.stream()
                 .filter(reason -> reason.what() == PlanObstacle.MAY_BE_HALF_MOVED)
-                .findFirst()
-                .ifPresent(reason -> {
-                    throw rollBackRefused(reason);
-                });
-        return rollBack;
+                .toList();
+        if (doubts.isEmpty()) {
+            return rollBack;
+        }
+        // each step has a reason of its own, and the open slots may belong to any of them
+        Object node = doubts.getFirst().facts().getFirst();
+        SlotSet slots = SlotSet.union(doubts.stream()
+                .filter(doubt -> doubt.facts().getFirst().equals(node))
+                .map(doubt -> (SlotSet) doubt.facts().getLast()));
+        throw rollBackRefused(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, node, slots));
     }
 
     /** Creates the exception that refuses a rollback while slots may still be moving. */

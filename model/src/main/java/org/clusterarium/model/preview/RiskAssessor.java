@@ -242,6 +242,7 @@ final class RiskAssessor {
             case PlanStep.DeleteCopies copies
             when copies.differing() -> risks.add(new Risk.DifferingCopiesDeleted(copies.node(), copies.owner()));
             case PlanStep.MoveSlots moved when plan.kind() != PlanKind.UNDO -> assess(moved);
+            case PlanStep.MoveSlots(var move) -> assessCopies(move);
             case SentinelStep.FailOver failover -> {
                 assessFollowers(failover.master(), failover.replica());
                 assessSuccessor(failover.master(), failover.replica());
@@ -281,6 +282,19 @@ final class RiskAssessor {
                 .map(lost -> new Risk.SuccessorInferred(moved.move().target(), lost))
                 .filter(risk -> !risks.contains(risk))
                 .forEach(risks::add);
+    }
+
+    /** A rollback first completes a broken move. Clients may have written its keys again at the source's successor, and those values win. */
+    private void assessCopies(SlotMove move) {
+        ClusterTopology now = picture.topology();
+        SlotSet left = move.slots().and(now.slotsOf(move.source()));
+        Risk risk = new Risk.DifferingCopiesDeleted(move.target(), move.source());
+        boolean isBroken = now.node(move.target()).stream()
+                .flatMap(target -> target.openSlots().stream())
+                .anyMatch(open -> left.contains(open.slot()) && now.hasLostPeer(open));
+        if (isBroken && !risks.contains(risk)) {
+            risks.add(risk);
+        }
     }
 
     /** The successor of a lost target has its keys, so closing a slot gives up none. {@link Risk.SuccessorInferred} says what a wrong inference costs. */

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * is acknowledged again. That is as exact as the rate of writes per node, while a single slot has its turn only every few seconds.
  */
 public final class ProbeLedger {
-
     /** Oldest ended outages are forgotten beyond this. */
     private static final int MAX_OUTAGES = 1_000;
 
@@ -82,7 +81,6 @@ public final class ProbeLedger {
      */
     public synchronized void acknowledged(int slot, long number, long replaced, String node, long timeMicros) {
         acknowledged++;
-
         found(slot, replaced);
         writes.add(slot, number);
         lastAckMicros.merge(node, timeMicros, Math::max);

@@ -44,6 +44,9 @@ import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
+import org.clusterarium.model.preview.MoveRates;
+import org.clusterarium.model.preview.PlanPreview;
+import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashTags;
@@ -275,16 +278,19 @@ class OperationOnLabTest {
                     () -> send(lab, successor, "SET", rewritten, "new").isOk());
 
             ClusterSurvey seen = done(operations.inspection().survey(Set.of()));
-            run(
-                    operations,
-                    undoes
-                            ? Rollbacks.plan(
-                                    state(operations),
-                                    seen.picture(),
-                                    seen.observation().views(),
-                                    true)
-                            : FixPlanner.plan(new FixPlanner.FixRequest(seen.observation(), seen.holdings(), Set.of()))
-                                    .plan());
+            Plan repair = undoes
+                    ? Rollbacks.plan(
+                            state(operations),
+                            seen.picture(),
+                            seen.observation().views(),
+                            true)
+                    : FixPlanner.plan(new FixPlanner.FixRequest(seen.observation(), seen.holdings(), Set.of()))
+                            .plan();
+            assertThat(PlanPreview.of(repair, seen.picture(), MoveRates.DEFAULT).risks())
+                    .filteredOn(Risk.DifferingCopiesDeleted.class::isInstance)
+                    .as("only the rollback overwrites old values")
+                    .hasSize(undoes ? 1 : 0);
+            run(operations, repair);
 
             assertThat(send(lab, successor, "GET", kept).text()).contains("old");
             assertThat(send(lab, successor, "GET", rewritten).text()).contains("new");
