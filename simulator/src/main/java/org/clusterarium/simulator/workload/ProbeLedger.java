@@ -197,7 +197,7 @@ public final class ProbeLedger {
         }
     }
 
-    /** A check found this number in the slot's key; 0 if no master has the key. */
+    /** A check or a write found this number in the slot's key; 0 if the key was missing. */
     public synchronized void found(int slot, long number) {
         lost += writes.removeAbove(slot, number);
     }

@@ -27,17 +27,17 @@ record CopiedSlots(NodeQueries queries, List<NodeObservation> answers, SlotHoldi
         for (NodeObservation target : answers) {
             target.self()
                     .filter(self -> self.isMaster() && !self.openSlots().isEmpty())
-                    .ifPresent(self -> copied.put(
-                            self.id(),
-                            SlotSet.union(answers.stream()
-                                    .flatMap(source -> source
-                                            .self()
-                                            .map(owner -> compare(
-                                                    self.id(),
-                                                    target.address(),
-                                                    source.address(),
-                                                    candidates(self, owner)))
-                                            .stream()))));
+                    .ifPresent(self -> copied.put(self.id(), copiesAt(self, target.address())));
+        }
+        return copied;
+    }
+
+    private SlotSet copiesAt(ClusterNode target, NodeAddress address) {
+        SlotSet copied = SlotSet.EMPTY;
+        for (NodeObservation source : answers) {
+            List<Integer> slots =
+                    source.self().map(owner -> candidates(target, owner)).orElse(List.of());
+            copied = copied.plus(compare(target.id(), address, source.address(), slots));
         }
         return copied;
     }

@@ -380,7 +380,7 @@ public final class OperationRun implements AutoCloseable {
             progress.carryOver();
             return nextAttempt(views.get()).run();
         } finally {
-            // not earlier: the plan would look failed while its next attempt is prepared
+            // not earlier: while the next attempt is prepared, the user must see that the plan will go on
             progress.awaits(Optional.empty());
         }
     }

@@ -93,7 +93,7 @@ public final class RefusedCommands {
         return info;
     }
 
-    /** The INFO of a replica, once it has all that its master had. Empty if that takes longer than five seconds, and at once if its process has ended. */
+    /** The INFO of a replica, once it has all that its master had. Empty if that takes longer than five seconds, and at once if it refuses the connection. */
     public static Optional<InfoReply> awaitReplica(ClusterGateway gateway, NodeAddress replica, InfoReply ofMaster) {
         long offset = ofMaster.number("master_repl_offset").orElse(0);
         long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
