@@ -194,7 +194,7 @@ class OperationPicturesTest {
             port.refuses(Reason.of(PlanObstacle.HEIR_MISSING, HOST01_6381));
             window.operations().running().pulse(1_000_000);
             assertThat(strip().lookupAll(".label"))
-                    .anyMatch(label -> ((Labeled) label).getText().startsWith("操作无法继续"));
+                    .anyMatch(label -> ((Labeled) label).getText().startsWith("上一次尝试失败"));
         });
     }
 
@@ -333,16 +333,20 @@ class OperationPicturesTest {
             Stage made = new Stage();
             made.setScene(new Scene(view, 1440, 900));
             made.show();
-            prepare.accept(window);
             return made;
         });
         WindowView view = (WindowView) stage.getScene().getRoot();
-        FxStage.settle(stage, () -> view.renderFrame(200_000));
-        FxStage.picture(stage, name);
-        FxStage.onFx(() -> {
-            view.dispose();
-            stage.close();
-        });
+        try {
+            FxStage.onFx(() -> prepare.accept(window));
+            FxStage.settle(stage, () -> view.renderFrame(200_000));
+            FxStage.picture(stage, name);
+        } finally {
+            // strip() would find this window in the next test
+            FxStage.onFx(() -> {
+                view.dispose();
+                stage.close();
+            });
+        }
     }
 
     @Test
