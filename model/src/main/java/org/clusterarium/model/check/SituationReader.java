@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.LossForecast.ShardOutcome;
@@ -124,8 +125,7 @@ final class SituationReader {
                     : new Situation.Abandoned(lost, forecast.gone());
         }
         for (ShardOutcome fate : waiting) {
-            Optional<StoryStep> election =
-                    last(step -> OF_ELECTION.contains(step.kind()) && isCandidate(step, fate.master()));
+            Optional<StoryStep> election = leadingElection(fate.master());
             if (election.isPresent() && !hasReturned(fate.master())) {
                 return ofElection(election.get(), fate.master(), forecast);
             }
@@ -136,6 +136,28 @@ final class SituationReader {
             return new Situation.Returned(returned);
         }
         return beforeElection(waiting, forecast.votes());
+    }
+
+    /** The latest step of the election for a master's successor. Of several replicas that wait, the one whose timer ends first leads. */
+    private Optional<StoryStep> leadingElection(NodeId master) {
+        Map<NodeId, StoryStep> timers = new TreeMap<>();
+        Optional<StoryStep> voting = Optional.empty();
+        for (StoryStep step : steps) {
+            if (!OF_ELECTION.contains(step.kind()) || !isCandidate(step, master)) {
+                continue;
+            }
+            if (step.kind() == StoryKind.ELECTION_SCHEDULED) {
+                timers.put(step.actor().orElseThrow(), step);
+            } else {
+                timers.clear();
+                voting = Optional.of(step);
+            }
+        }
+        timers.keySet().removeAll(dead);
+        return timers.isEmpty()
+                ? voting
+                : timers.values().stream()
+                        .min(Comparator.comparingLong(step -> step.timeMicros() + step.durationMicros()));
     }
 
     private Situation beforeElection(List<ShardOutcome> waiting, Voters voters) {

@@ -117,7 +117,7 @@ final class RiskAssessor {
                         step instanceof PlanStep.Forget forget && forget.node().equals(node));
     }
 
-    /** Reports the placement findings that the plan introduces. */
+    /** Reports the placement findings that the plan introduces, or extends to more slots. */
     private void assessPlacement() {
         Map<NodeId, String> hosts = new TreeMap<>();
         for (PlannedNode node : plan.nodes()) {
@@ -128,9 +128,18 @@ final class RiskAssessor {
                 .map(this::shardKey)
                 .collect(Collectors.toSet());
         PlacementCheck.check(after, node -> host(hosts, node)).stream()
-                .filter(finding -> !before.contains(shardKey(finding)))
+                .filter(finding -> !before.contains(shardKey(finding)) || endangersMovedSlots(finding, before))
                 .forEach(finding -> risks.add(new Risk.Placement(finding)));
         recordCheck(RiskCheck.PLACEMENT);
+    }
+
+    /** Whether slots move from a master that has a replica to one that has none. */
+    private boolean endangersMovedSlots(Finding finding, Set<Object> before) {
+        return finding instanceof PlacementFinding.MasterWithoutReplica(var master)
+                && plan.moves().stream()
+                        .filter(move -> move.target().equals(master))
+                        .anyMatch(move ->
+                                !before.contains(shardKey(new PlacementFinding.MasterWithoutReplica(move.source()))));
     }
 
     /** Identifies a finding by its shard, so that a failover within the shard does not make it count as new. */

@@ -107,6 +107,21 @@ class PlanPreviewTest {
     }
 
     @Test
+    void slotsThatLoseTheirReplicaByAMoveAreAtRisk() {
+        ClusterTopology whole = Clusters.fresh(3, 0, 1);
+        ClusterPicture picture = ClusterPicture.of(whole.with(whole.nodes().stream()
+                .filter(node -> node.isMaster() || whole.follows(node.id(), id(0)))
+                .toList()));
+        Plan fromProtected = ReshardPlanner.plan(picture, new ReshardRequest.Number(id(1), 10, List.of(id(0))));
+        Plan fromUnprotected = ReshardPlanner.plan(picture, new ReshardRequest.Number(id(1), 10, List.of(id(2))));
+
+        assertThat(PlanPreview.of(fromProtected, picture, MoveRates.DEFAULT).risks())
+                .containsExactly(new Risk.Placement(new PlacementFinding.MasterWithoutReplica(id(1))));
+        assertThat(PlanPreview.of(fromUnprotected, picture, MoveRates.DEFAULT).risks())
+                .isEmpty();
+    }
+
+    @Test
     void withoutFiguresOfSlotsTheTimeFollowsWhatTheSourceHas() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         ClusterPicture picture = new ClusterPicture(

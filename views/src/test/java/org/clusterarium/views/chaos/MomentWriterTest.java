@@ -106,6 +106,26 @@ class MomentWriterTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"1500,01:6382", "100,03:6382"})
+    void ofTwoWaitingReplicasTheOneWithTheEarlierTimerIsNamed(long delayMillis, String first) {
+        Timeline failover = new SampleDeployment(SampleDeployment.END).timeline();
+        long now = SampleDeployment.KILL + 5_440_000;
+        RecordedTimeline two = new RecordedTimeline();
+        for (DeploymentSnapshot poll : failover.snapshots(0, now)) {
+            two.append(poll.with(poll.topology()
+                    .with(poll.topology().nodes().stream()
+                            .map(node -> node.id().equals(SampleDeployment.HOST03_6382)
+                                    ? node.asReplicaOf(SampleDeployment.HOST02_6381)
+                                    : node)
+                            .toList())));
+        }
+        failover.events(0, now).forEach(two::append);
+        two.append(new TraceEvent.ElectionScheduled(now - 1, SampleDeployment.HOST03_6382, 0, delayMillis));
+
+        assertThat(writer.write(two, now).next()).startsWith(first + " requests votes in");
+    }
+
     @Test
     void aCandidateDoesNotWaitForAVoteThatAnotherOneHas() {
         Timeline failover = new SampleDeployment(SampleDeployment.END).timeline();
