@@ -245,6 +245,7 @@ public final class StatusLog {
                 && lastKnown.equals(Optional.of(next))
                 && nowMicros - stateChangeMicros <= MAX_VERDICT_DELAY_MICROS;
         beginsTrouble = next != HealthState.HEALTHY
+                && next != HealthState.MAINTENANCE
                 && !resumesRisk
                 && !(wasSilent && next == HealthState.AT_RISK)
                 && state.isPresent()

@@ -19,9 +19,12 @@ public final class ExperimentText {
     public static String of(Timeline timeline, DeploymentSnapshot now) {
         List<String> lines = new ArrayList<>();
         long lastStepMicros = -1;
+        // after a repair the window fails back, which the line "heal" does not do
+        boolean isHealed = false;
         for (TraceEvent event : timeline.events(0, now.timeMicros() + 1)) {
             boolean hasBegun = lastStepMicros >= 0;
             if (event instanceof TraceEvent.Promoted
+                    && !isHealed
                     && !lines.isEmpty()
                     && !lines.getLast().startsWith("until")) {
                 lines.add("until " + Condition.PROMOTED.text());
@@ -32,6 +35,7 @@ public final class ExperimentText {
                     lines.add("wait " + seconds);
                 }
                 line(injected.fault(), now.hosts()).ifPresent(lines::add);
+                isHealed = injected.fault() instanceof Fault.HealAll;
                 lastStepMicros = event.timeMicros();
             }
         }

@@ -87,9 +87,11 @@ public final class Projection {
         change(replica, node -> node.asReplicaOf(master));
     }
 
-    /** Moves slots to another owner and clears their migration marks. */
+    /** Moves slots to another owner and clears their migration marks. A dead master loses them too: an importing target still lists it as their owner. */
     void moveSlots(NodeId from, NodeId to, SlotSet slots) {
-        removeSlots(from, slots);
+        nodes.replaceAll((id, node) -> id.equals(from) || !node.isUsable()
+                ? node.withSlots(node.slots().minus(slots))
+                : node);
         close(from, slots);
         change(to, node -> closed(node.withSlots(node.slots().plus(slots)), slots));
     }

@@ -8,6 +8,9 @@ public interface SimulationClock {
     /** Microseconds from a poll to its snapshot, and so from a fault to its picture. All replies have arrived by then: the network takes less than a millisecond. */
     long POLL_DURATION_MICROS = 20_000;
 
+    /** Microseconds of one step where there is no message to go to: in the past, and without a cluster bus. */
+    long STEP_MICROS = 100_000;
+
     /** The requested speed in virtual seconds per real second; 0 while paused. A slow computer may not reach it. */
     double speed();
 
@@ -18,7 +21,7 @@ public interface SimulationClock {
      */
     void run(double speed);
 
-    /** Runs at full speed until the next message is sent or arrives, or another event happens; then pauses. */
+    /** Runs at full speed until the next message is sent or arrives, or another event happens; then pauses. See also {@link #STEP_MICROS}. */
     void step();
 
     /** Runs at full speed until the next event other than a message, such as a suspicion, a vote or a promotion; then pauses. */

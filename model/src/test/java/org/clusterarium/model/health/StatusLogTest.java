@@ -55,6 +55,12 @@ class StatusLogTest {
     }
 
     @Test
+    void maintenanceIsNotDatedBackToAnIncident() {
+        since(1, HealthState.HEALTHY);
+        assertThat(since(20, HealthState.MAINTENANCE)).isEqualTo(20);
+    }
+
+    @Test
     void aRiskGoesOnAfterSecondsWithoutAnswers() {
         since(1, HealthState.AT_RISK);
         since(20, HealthState.UNKNOWN);

@@ -63,6 +63,8 @@ class ExperimentTest {
         timeline.append(new TraceEvent.FaultInjected(8_300_000, new Fault.PauseNode(second)));
         timeline.append(new TraceEvent.FaultInjected(9_000_000, new Fault.NetworkLatency(80_000, 120_000, 20_000)));
         timeline.append(new TraceEvent.FaultInjected(20_000_000, Fault.NetworkLatency.QUIET));
+        timeline.append(new TraceEvent.FaultInjected(20_100_000, new Fault.HealAll()));
+        timeline.append(new TraceEvent.Promoted(25_000_000, second, first, 2));
 
         String text = ExperimentText.of(timeline, now);
 
@@ -75,6 +77,7 @@ class ExperimentTest {
                 delay 80 120 2.0%
                 wait 11
                 delay off
+                heal
                 """);
         Experiment.DoToNode pause =
                 (Experiment.DoToNode) Experiment.read(text, 1).steps().get(4);

@@ -25,6 +25,7 @@ import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.RebalancePlanner;
@@ -98,6 +99,30 @@ class WaysOutTest {
         plans.put("maintenance", MaintenancePlanner.plan(picture, List.of("10.0.0.0"), true));
         plans.put("backup", BackupPlanner.plan(picture, true));
         return plans;
+    }
+
+    /** A target ignores the successor's claim to the slots that it imports, so its view keeps the dead master as their owner. */
+    @Test
+    void aRemovalGoesOnAlthoughTheTargetStillListsSlotsOfTheDeadSource() {
+        Plan plan = remove(ClusterPicture.of(CLUSTER), 1);
+        SlotMove first = plan.moves().getFirst();
+        OperationState state = OperationState.of(
+                        Operation.prepare("removal", plan, CLUSTER, Operation.DEFAULT_SLOTS_PER_STEP))
+                .after(new OperationEvent.Begun(0))
+                .after(new OperationEvent.Interrupted());
+        StagedCluster cluster = staged(plan);
+        cluster.die(id(1));
+        List<NodeView> views = cluster.views().stream()
+                .map(view -> view.observer().equals(first.target())
+                        ? new NodeView(
+                                view.observer(),
+                                Clusters.change(view.topology(), id(1), dead -> dead.withSlots(first.slots())))
+                        : view)
+                .toList();
+        assertThat(MergedView.of(views).slotsOf(id(1))).isEqualTo(first.slots());
+
+        assertThat(RecoveryAdvisor.advise(state, views).steps())
+                .allMatch(step -> step.reason().isEmpty());
     }
 
     private static Plan remove(ClusterPicture picture, int node) {

@@ -17,6 +17,7 @@ public final class SimulatedNode {
     private @Nullable NodeProcess process;
     private NodeAddress address;
     private int incarnation;
+    private long endedMicros;
     private @Nullable NodeId id;
 
     SimulatedNode(int index, SimulatedHost host, int port) {
@@ -81,7 +82,13 @@ public final class SimulatedNode {
         incarnation++;
     }
 
-    void ended() {
+    /** When its process last ended, by a fault or by itself, in virtual time; 0 if it never did. */
+    public long endedMicros() {
+        return endedMicros;
+    }
+
+    void ended(long nowMicros) {
+        endedMicros = nowMicros;
         process = null;
         disk.crash();
     }

@@ -246,7 +246,7 @@ public final class Simulation {
         NodeProcess process = node.process();
         require(process != null, node, "is dead already");
         if (process != null) {
-            node.ended();
+            node.ended(nowMicros());
             process.end(silent);
             notifyProcessChanged(node);
         }

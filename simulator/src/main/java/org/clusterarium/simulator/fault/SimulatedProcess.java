@@ -48,9 +48,9 @@ public final class SimulatedProcess implements FaultTarget<RuntimeException> {
         return node.state();
     }
 
-    /** When the last fault changed its state, in virtual time; 0 if none did. */
+    /** When a fault last changed its state or it ended by itself, in virtual time; 0 if neither has happened. */
     public long sinceMicros() {
-        return sinceMicros;
+        return Math.max(sinceMicros, node.endedMicros());
     }
 
     @Override

@@ -90,6 +90,7 @@ class SimulatedFaultsTest {
 
         lab.inject(new Fault.KillHost("host02"));
         lab.runUntil(now -> now.latest().hosts().getFirst().state() == ProcessState.KILLED, 20 * SECOND);
+        assertThat(lab.latest().hosts().getFirst().sinceMicros()).isBetween(lab.nowMicros() - SECOND, lab.nowMicros());
     }
 
     @Test

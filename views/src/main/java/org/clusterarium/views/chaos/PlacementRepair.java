@@ -38,8 +38,8 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** The last part of a lab's repair: when all nodes are back, those that began as masters become masters again. Belongs to the window's thread. */
 final class PlacementRepair {
-    /** A resumed operation has left its failure after this time, unless it was refused. */
-    private static final long RESUME_MICROS = 5_000_000;
+    /** The longest wait for a resumed move to begin. It first asks all its nodes, which takes long on a busy machine. */
+    private static final long RESUME_MICROS = 60_000_000;
 
     private final MomentViewModel moment;
     private final Executor windowThread;
@@ -50,6 +50,9 @@ final class PlacementRepair {
 
     /** When this repair has resumed a failed move, on the lab's clock. */
     private OptionalLong resumedMicros = OptionalLong.empty();
+
+    /** Whether the resumed move was seen to run. */
+    private boolean hasRunAgain;
 
     /** Whether this repair has tried to close open slots. */
     private boolean hasFixed;
@@ -129,6 +132,7 @@ final class PlacementRepair {
         cancel();
         redirected.clear();
         hasFixed = false;
+        hasRunAgain = false;
         resumedMicros = OptionalLong.empty();
         waiting = Subscription.combine(
                 moment.deployment().subscribe((before, after) -> cancel()),
@@ -198,13 +202,17 @@ final class PlacementRepair {
     private boolean awaitsOperation(Operations operations, DeploymentSnapshot now) {
         OperationState last = operations.current().map(OperationProgress::state).orElse(null);
         if (last == null || !isStoppedMove(last)) {
+            hasRunAgain = resumedMicros.isPresent();
             return last != null && last.isUnderWay();
         }
         if (resumedMicros.isEmpty() && areAllBack(now)) {
             resumedMicros = OptionalLong.of(now.timeMicros());
             operations.resume();
         }
-        return now.timeMicros() - resumedMicros.orElse(now.timeMicros()) < RESUME_MICROS;
+        boolean isRefused =
+                operations.current().flatMap(OperationProgress::problem).isPresent();
+        return resumedMicros.isEmpty()
+                || !hasRunAgain && !isRefused && now.timeMicros() - resumedMicros.getAsLong() < RESUME_MICROS;
     }
 
     /** Only the user may go on with a move that has lost keys. */

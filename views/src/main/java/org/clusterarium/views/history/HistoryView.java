@@ -122,7 +122,7 @@ public final class HistoryView extends StackPane {
     private HBox buildChartAndIncidents() {
         metrics.setId("history-metric");
         ScreenReaderText.name(metrics, words.text("metric"));
-        metrics.setVisibleRowCount(Metric.values().length + 1);
+
         servers.setId("history-servers");
         ScreenReaderText.name(servers, words.text("servers"));
         Label hint = Parts.label(words.text("chart.hint"), "muted", "small");

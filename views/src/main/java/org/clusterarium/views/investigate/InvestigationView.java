@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCombination;
@@ -111,7 +112,11 @@ public final class InvestigationView extends StackPane {
         List<Node> tools = new ArrayList<>(List.of(arrangements));
         tools.addAll(subject.tools(viewModel::refresh));
         tools.addAll(List.of(filter, Parts.gap(), refresh, save));
-        tools.stream().map(Region.class::cast).forEach(tool -> tool.setMinWidth(USE_PREF_SIZE));
+        // the lists give way when a plan takes a part of the width
+        tools.stream()
+                .filter(tool -> !(tool instanceof ChoiceBox))
+                .map(Region.class::cast)
+                .forEach(tool -> tool.setMinWidth(USE_PREF_SIZE));
         page.tools(tools.toArray(Node[]::new));
         getChildren().setAll(page);
         addEventHandler(KeyEvent.KEY_PRESSED, event -> {

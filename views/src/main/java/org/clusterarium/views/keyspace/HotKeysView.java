@@ -100,7 +100,7 @@ public final class HotKeysView extends StackPane {
     /** Called once per frame while the page is shown: the user can switch to operate mode meanwhile. */
     public void pulse() {
         if (viewModel.isPermitted() != isPermitted) {
-            updateStartButton();
+            show();
         }
     }
 
@@ -134,6 +134,9 @@ public final class HotKeysView extends StackPane {
     private List<String> notes() {
         HotKeysViewModel.State state = viewModel.state().get();
         List<String> notes = new ArrayList<>(state.failure().stream().toList());
+        if (!viewModel.isPermitted()) {
+            notes.add(texts.get("search.observing"));
+        }
         state.report().ifPresent(report -> notes.addAll(investigationWords.missing(report.participation())));
         return notes;
     }

@@ -116,9 +116,9 @@ public final class LessonViewModel {
         startLab();
     }
 
-    /** Shows what a teacher has changed in the lesson; page and lab stay. */
+    /** Shows what a teacher has changed in the lesson; page and lab stay, unless it asks for another lab. */
     public void revise(Lesson changed) {
-        if (lesson.get().isEmpty()) {
+        if (lesson.get().filter(old -> old.lab().equals(changed.lab())).isEmpty()) {
             open(changed);
         } else {
             show(changed, Math.min(page.get(), changed.pages().size() - 1));

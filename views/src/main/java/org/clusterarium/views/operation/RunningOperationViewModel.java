@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
@@ -33,6 +34,7 @@ public final class RunningOperationViewModel {
     private final ReadOnlyObjectWrapper<Optional<OperationSummary>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<Finding>> strayKeys = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyBooleanWrapper areKeysUncounted = new ReadOnlyBooleanWrapper();
     private final ObservableValue<Boolean> isHandOverUnsafe;
     private final Set<String> dismissedIds = new TreeSet<>();
     private Optional<OperationProgress> lastProgress = Optional.empty();
@@ -57,6 +59,11 @@ public final class RunningOperationViewModel {
     /** Stray keys that the repair shown has left where clients do not find them; empty until they were counted. */
     public ReadOnlyObjectProperty<List<Finding>> strayKeys() {
         return strayKeys.getReadOnlyProperty();
+    }
+
+    /** Whether the repair shown may have left stray keys, and their count is still running or has failed. */
+    ObservableValue<Boolean> areKeysUncounted() {
+        return areKeysUncounted.getReadOnlyProperty();
     }
 
     /** Whether the servers that wait for the user's work must keep running: one of them has become a master, or another master is down. */
@@ -131,12 +138,15 @@ public final class RunningOperationViewModel {
         }
         strayKeysOperationId = doneOperationId;
         strayKeys.set(List.of());
+        areKeysUncounted.set(doneOperationId.isPresent());
         if (doneOperationId.isPresent()) {
             moment.inspection()
                     .ifPresent(port -> port.survey(Set.of(Measure.KEYS))
                             .thenAccept(survey -> windowThread.execute(() -> {
                                 if (doneOperationId.equals(strayKeysOperationId)) {
                                     strayKeys.set(FixPlanner.strayKeys(survey.observation(), survey.holdings()));
+                                    areKeysUncounted.set(
+                                            survey.holdings().silent().isPresent());
                                 }
                             })));
         }

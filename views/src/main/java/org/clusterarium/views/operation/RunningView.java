@@ -80,6 +80,8 @@ final class RunningView extends VBox {
                 model.shown().subscribe(operation -> operation.ifPresent(this::show)),
                 model.shown().map(any -> List.of(hasEndedWell(), isHeldUp())).subscribe(end -> arrange()),
                 model.isHandOverUnsafe().subscribe(unsafe -> model.shown().get().ifPresent(this::show)),
+                model.areKeysUncounted()
+                        .subscribe(uncounted -> model.shown().get().ifPresent(this::show)),
                 model.strayKeys().subscribe(left -> {
                     model.shown().get().ifPresent(this::show);
                     arrange();
@@ -97,7 +99,7 @@ final class RunningView extends VBox {
     private boolean hasEndedWell() {
         return model.shown()
                 .get()
-                .filter(known -> known.phase() == OperationPhase.DONE && !known.isInDoubt())
+                .filter(known -> known.phase() == OperationPhase.DONE && !known.isInDoubt() && !hasKeysLeft())
                 .isPresent();
     }
 
@@ -133,9 +135,10 @@ final class RunningView extends VBox {
         Plan plan = operation.progress().state().operation().plan();
         OperationWords words = context.words(plan);
         OperationPhase now = operation.phase();
-        boolean isInDoubt = operation.isInDoubt();
+        boolean isUncounted = model.areKeysUncounted().getValue();
+        boolean isInDoubt = operation.isInDoubt() || isUncounted;
         Tone tone = isInDoubt || hasKeysLeft() ? Tone.WARN : tone(now);
-        String doubt = operation.progress().state().isVerified() ? "unsaved" : "unverified";
+        String doubt = operation.progress().state().isVerified() && !isUncounted ? "unsaved" : "unverified";
         String usual = hasKeysLeft() ? "keysLeft" : now.name().toLowerCase(Locale.ROOT);
         phase.setText(words.get("phase." + (isInDoubt ? doubt : usual)));
         phase.setTone(tone);
@@ -331,7 +334,10 @@ final class RunningView extends VBox {
     private HBox handOver(OperationWords words, PlanStep.HandOver free) {
         String nodes = words.names(free.nodes());
         if (model.isHandOverUnsafe().getValue()) {
-            return handOver(words.get("running.handOver.unsafe", nodes), words.get("running.handOver.unsafe.help"));
+            HBox warning =
+                    handOver(words.get("running.handOver.unsafe", nodes), words.get("running.handOver.unsafe.help"));
+            Pill.setTone(warning, Tone.DANGER);
+            return warning;
         }
         return free.nodes().size() == 1
                 ? handOver(words.get("running.handOver.one", nodes), words.get("running.handOver.one.help", nodes))

@@ -164,6 +164,14 @@ final class RecentEvents {
         return failureReports.getOrDefault(node, 0);
     }
 
+    /** Whether masters have agreed since this time that the node has failed, and none has taken that back. */
+    boolean hasFailedSince(NodeId node, long micros) {
+        return reports(node) > 0
+                && verdictsByJudge.values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(verdict -> verdict.subject().equals(node) && verdict.timeMicros() >= micros);
+    }
+
     /** The FAIL flags that this node has set by counting reports itself. */
     List<TraceEvent.Failed> verdictsOf(NodeId judge) {
         return verdictsByJudge.getOrDefault(judge, List.of());

@@ -29,6 +29,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.views.scene.Actor.Phrase;
 import org.clusterarium.views.theme.Token;
 
@@ -151,6 +152,13 @@ final class ServerActors {
                 .orElse(node.has(NodeFlag.FAIL));
     }
 
+    /** Whether the node is flagged FAIL. The story tells of that before a poll shows it. */
+    private boolean hasFailed(ClusterNode node) {
+        return node.has(NodeFlag.FAIL)
+                || isDown(node)
+                        && events.hasFailedSince(node.id(), snapshot.timeMicros() - ShownMoments.NEXT_POLL_MICROS);
+    }
+
     private boolean hasBus() {
         return snapshot.topology().has(Capability.BUS);
     }
@@ -161,7 +169,7 @@ final class ServerActors {
         }
         // show "down" instead of "replica": Sentinels call a replaced master a replica before it has become one
         boolean isReplicaOutsideCluster = !hasBus() && node.isReplica();
-        if (isDown(node) && (node.has(NodeFlag.FAIL) || isReplicaOutsideCluster)) {
+        if (isDown(node) && (hasFailed(node) || isReplicaOutsideCluster)) {
             return words.phrase(Token.DANGER, hasBus() ? "role.failed" : "role.down");
         }
         if (node.isReplica() && events.votes(node.id()).isPresent()) {
@@ -190,7 +198,7 @@ final class ServerActors {
     }
 
     private Optional<Phrase> clusterFailureNote(ClusterNode node) {
-        if (node.has(NodeFlag.FAIL)) {
+        if (hasFailed(node)) {
             int reports = events.reports(node.id());
             if (!isDown(node)) {
                 return Optional.of(words.phrase(Token.WARN, "note.returned"));

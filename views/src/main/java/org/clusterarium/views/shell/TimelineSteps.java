@@ -5,7 +5,6 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** Steps the displayed moment backward and forward through the recorded past, 100 ms at a time. */
 final class TimelineSteps {
-    private static final long STEP_MICROS = 100_000;
 
     private final MomentViewModel moment;
 
@@ -14,7 +13,7 @@ final class TimelineSteps {
     }
 
     void back() {
-        moment.seek(moment.timeMicros().get() - STEP_MICROS);
+        moment.seek(moment.timeMicros().get() - SimulationClock.STEP_MICROS);
     }
 
     /** Steps forward. A live simulation runs until the next message is sent or arrives; any other live deployment does nothing. */
@@ -22,7 +21,7 @@ final class TimelineSteps {
         if (moment.live().get()) {
             moment.advance(SimulationClock::step);
         } else {
-            moment.seek(moment.timeMicros().get() + STEP_MICROS);
+            moment.seek(moment.timeMicros().get() + SimulationClock.STEP_MICROS);
         }
     }
 }

@@ -159,7 +159,8 @@ final class TopBarView extends HBox {
                 .or(() -> window.health()
                         .verdict()
                         .get()
-                        .map(known -> known.health().state()));
+                        .map(known -> known.health().state()))
+                .filter(any -> !window.page().get().isAboutSeveral());
         // only Live has a headline that says it
         showIfNeeded(
                 outage,
@@ -243,7 +244,8 @@ final class TopBarView extends HBox {
 
     private void show(Pills pills) {
         updateOperateMenu();
-        showIfNeeded(picker, true);
+        Parts.show(picker, !(window.page().get() instanceof Page.Migration));
+        updateTitle();
         showIfNeeded(mode, pills.mode().isPresent());
         showIfNeeded(simulated, pills.simulated());
         fit();
@@ -274,6 +276,11 @@ final class TopBarView extends HBox {
 
     /** The name of a lab counts its nodes, so it can change with every snapshot. */
     private void updateTitle() {
+        if (window.page().get().isAboutSeveral()) {
+            picker.setText(messages.get("picker.open"));
+            return;
+        }
+
         picker.setText(current()
                 // omit the kind of a simulation, because a pill already shows it
                 .map(shown -> shown.kind() == DeploymentKind.SIMULATED_LAB ? shown.name() : title(shown, messages))

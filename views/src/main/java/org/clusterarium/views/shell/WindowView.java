@@ -11,6 +11,7 @@ import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ComboBoxBase;
@@ -268,7 +269,11 @@ public final class WindowView extends StackPane {
         // a button that was only clicked keeps no keys: Space after Kill must not boot the host
         boolean wasClicked = event.getTarget() instanceof ButtonBase && content != null && content.isFocusFromMouse();
         boolean controlUsesSpaceKey = isTyping || isOnButton && !isPresenting && !wasClicked;
-        boolean steps = wasClicked && (event.getCode() == KeyCode.LEFT || event.getCode() == KeyCode.RIGHT);
+        // in a presentation, a click on a message must not take the arrow keys either
+        boolean isOnClickedPicture =
+                isPresenting && event.getTarget() instanceof Canvas && content != null && content.isFocusFromMouse();
+        boolean steps = (wasClicked || isOnClickedPicture)
+                && (event.getCode() == KeyCode.LEFT || event.getCode() == KeyCode.RIGHT);
         // intercept Ctrl+Enter, because lists, trees and canvases would treat it as a plain Enter
         boolean appliesPlan = event.getCode() == KeyCode.ENTER && event.isShortcutDown() && !isTyping;
         boolean turnsPage = (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP)

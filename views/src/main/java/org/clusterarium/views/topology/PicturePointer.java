@@ -182,6 +182,11 @@ final class PicturePointer {
     }
 
     private void key(KeyEvent event) {
+        if (event.isShiftDown()) {
+            // Shift and an arrow key go to another event of the story
+            return;
+        }
+
         switch (event.getCode()) {
             case LEFT -> viewModel.moveSelection(-1, 0);
             case RIGHT -> viewModel.moveSelection(1, 0);

@@ -250,6 +250,14 @@ class LessonViewModelTest {
     }
 
     @Test
+    void aChangedLabIsStarted() {
+        lesson.open(given());
+        NewLab other = LessonCatalog.lesson("sentinels-vote", Locale.ENGLISH).lab();
+        lesson.revise(new Lesson(given().title(), given().minutes(), other, given().pages()));
+        assertThat(asked).last().isEqualTo(other.withTitle(given().title()));
+    }
+
+    @Test
     void aChangedLessonKeepsThePage() {
         lesson.open(given());
         lesson.turnPage(2);

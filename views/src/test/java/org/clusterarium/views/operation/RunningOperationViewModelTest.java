@@ -176,8 +176,12 @@ class RunningOperationViewModelTest {
                 OperationPace.FULL);
         running.refresh();
         assertThat(running.strayKeys().get()).as("not over yet").isEmpty();
+        port.hold();
         port.finishSteps(1);
         running.refresh();
+        assertThat(running.areKeysUncounted().getValue()).isTrue();
+        port.release();
+        assertThat(running.areKeysUncounted().getValue()).isFalse();
         assertThat(running.strayKeys().get())
                 .containsExactly(new SlotFinding.StrayKeys(HOST02_6381, SlotSet.of(new SlotRange(3, 3)), 4));
 

@@ -35,6 +35,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.scene.Figure.Band;
 import org.clusterarium.views.scene.Figure.Hatch;
@@ -108,6 +110,16 @@ class LiveSceneTest {
                 .isEqualTo(0.5);
         assertThat(Scenes.texts(scene)).contains("off for 2.5 s");
         assertThat(hatched(scene)).isEqualTo(1);
+    }
+
+    @Test
+    void aNodeHasFailedAsSoonAsTheStorySaysSo() {
+        long beforeThePoll = SampleDeployment.FAIL - 1_000;
+        assertThat(told(at(beforeThePoll - 1), HOST02_6381)).startsWith("master, suspected");
+        ((RecordedTimeline) picture.moment().timeline().orElseThrow())
+                .append(new TraceEvent.Failed(beforeThePoll, HOST02_6381, HOST03_6381, true, 2, 2));
+
+        assertThat(told(at(beforeThePoll), HOST02_6381)).isEqualTo("failed, 2 masters agree");
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.simulator.virtual.VirtualLab;
 
@@ -42,7 +43,13 @@ final class SimulationPace implements SimulationClock {
 
     @Override
     public void step() {
-        searchFor(new Change(lab -> lab.timeline().activityCount()));
+        searchFor(new Change(lab -> lab.timeline().activityCount()).or(new Change(SimulationPace::stepsWithoutBus)));
+    }
+
+    /** Counts tenths of a second in a lab without a cluster bus. Its timeline has no messages at which a step could end. */
+    private static long stepsWithoutBus(VirtualLab lab) {
+        boolean hasBus = lab.timeline().snapshotAt(lab.nowMicros()).topology().has(Capability.BUS);
+        return hasBus ? 0 : lab.nowMicros() / STEP_MICROS;
     }
 
     @Override

@@ -106,7 +106,10 @@ public final class OperationRunner {
             Map<MoveCheck, Integer> openChecks) {
         this.openChecks = openChecks;
         this.context = context;
-        this.allSlots = context.plan().movedSlots().size();
+        // a rollback can move a slot twice, and each move counts as progress
+        this.allSlots = context.plan().moves().stream()
+                .mapToInt(move -> move.slots().size())
+                .sum();
         this.journal = journal;
         this.state = state;
         this.listener = listener;

@@ -156,6 +156,7 @@ public final class OperationService implements SessionWork {
             }
             starting = true;
         }
+        operation.problem(Optional.empty());
         tasks.submit(() -> resumeRun(operation)).whenComplete((progress, failure) -> {
             synchronized (this) {
                 starting = false;
