@@ -28,6 +28,7 @@ import org.clusterarium.model.serverlog.LogReading;
 import org.clusterarium.model.serverlog.LogReport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -55,7 +56,8 @@ class RandomIncidentsTest {
     private final Set<Integer> loggedDown = new HashSet<>();
 
     @Test
-    void noStatementIsFalseAndNineOfTenCausesAreRight(@TempDir Path temporary) throws Exception {
+    void noStatementIsFalseAndNineOfTenCausesAreRight(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temporary)
+            throws Exception {
         Path root = Path.of(System.getProperty("incidents.folder", temporary.toString()));
         playMissing(root);
         int right = 0;

@@ -307,6 +307,12 @@ public record ServerState(
 
     /** What the ACL of this replica forbids to all users, unless that of its master does too: {@link WriteObstacle#ACL} or {@link WriteObstacle#ACL_READS}. */
     public Optional<WriteObstacle> aclRefusalBeyond(ServerState master) {
+        // after a migration, a restart brings back the read-only rights that a Sentinel has saved
+        if (logins().isReadOnly()
+                && !master.logins().isReadOnly()
+                && !master.logins().passwords().isEmpty()) {
+            return Optional.of(WriteObstacle.ACL);
+        }
         return aclRefusals().stream()
                 .filter(refusal -> !master.aclRefusals().contains(refusal))
                 .findFirst();

@@ -13,9 +13,10 @@ import java.util.stream.Stream;
  *
  * @param passwords for each user; an empty set if its passwords are unknown. The map is empty if the users are unknown
  * @param needsPassword whether the server is known to refuse a client that does not log in
+ * @param isReadOnly whether a migration has taken the right to write from all users
  */
-public record UserLogins(Map<String, Set<String>> passwords, boolean needsPassword) {
-    public static final UserLogins UNKNOWN = new UserLogins(Map.of(), false);
+public record UserLogins(Map<String, Set<String>> passwords, boolean needsPassword, boolean isReadOnly) {
+    public static final UserLogins UNKNOWN = new UserLogins(Map.of(), false, false);
 
     public UserLogins {
         passwords = Collections.unmodifiableMap(new TreeMap<>(passwords));
@@ -28,7 +29,8 @@ public record UserLogins(Map<String, Set<String>> passwords, boolean needsPasswo
                         .flatMap(names -> Stream.of(names.split(" ")))
                         .distinct()
                         .collect(Collectors.toMap(user -> user, user -> ReplicaLogin.passwordsOf(user, settings))),
-                ReplicaLogin.needsPassword(settings));
+                ReplicaLogin.needsPassword(settings),
+                settings.containsKey(WriteCheck.READ_ONLY_AND_WRITTEN));
     }
 
     /** The users that another server lacks; none if its users are unknown. */

@@ -232,7 +232,7 @@ public final class HealthRules {
                         .allMatch(node -> polled.now().nodes().containsKey(node)
                                 && !polled.now().answers(node)));
         findings.removeIf(finding -> finding instanceof PlacementFinding.MasterWithoutReplica lone
-                && isFormerMaster(lone.master(), polled.now()));
+                && (isFormerMaster(lone.master(), polled.now()) || wasReplacedWhileDown(lone.master(), polled)));
         findings.removeIf(finding -> finding instanceof SentinelFinding.OutOfReach unreached
                 && hasReturnedWithin(FIRST_ANSWER_MICROS, unreached.server(), polled));
         applyLabPartition(findings, polled.now(), polled.timeline());

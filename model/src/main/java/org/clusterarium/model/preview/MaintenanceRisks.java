@@ -47,6 +47,7 @@ final class MaintenanceRisks {
     static List<Risk> risks(Plan plan, ClusterPicture picture) {
         MaintenanceRisks assessor = new MaintenanceRisks(plan, picture);
         assessor.assessSteps();
+        assessor.assessDowngrade();
         pointOfNoReturn(plan, picture).ifPresent(assessor.risks::add);
         return assessor.risks;
     }
@@ -73,6 +74,20 @@ final class MaintenanceRisks {
         if (!singlyRestartedNodes.isEmpty()) {
             risks.add(new Risk.DuringMaintenance(
                     "", List.copyOf(singlyRestartedNodes), List.copyOf(mastersWithoutReplica)));
+        }
+    }
+
+    private void assessDowngrade() {
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.VerifyRestart(var wanted, var nodes) && !wanted.isEmpty()) {
+                nodes.stream()
+                        .map(node -> picture.factsOf(node).version())
+                        .filter(now -> !RdbVersions.canCopy(withProduct(wanted, now), now))
+                        .map(now -> new Risk.Downgrade(ReportedVersion.displayText(now), capitalized(wanted)))
+                        .filter(risk -> !risks.contains(risk))
+                        .findFirst()
+                        .ifPresent(risks::add);
+            }
         }
     }
 
@@ -187,14 +202,19 @@ final class MaintenanceRisks {
     private static Optional<Risk> rollbackRisk(
             PlanStep step, ClusterPicture picture, NodeId master, String futureVersion) {
         String now = picture.factsOf(master).version();
-        // a bare number probably means the same product, but that guess is not shown
-        String product = futureVersion.contains(" ") ? "" : now.substring(0, now.indexOf(' ') + 1);
-        boolean mayPreventRollback =
-                futureVersion.isEmpty() ? !isMixed(picture) : !RdbVersions.canCopy(now, product + futureVersion);
+
+        boolean mayPreventRollback = futureVersion.isEmpty()
+                ? !isMixed(picture)
+                : !RdbVersions.canCopy(now, withProduct(futureVersion, now));
         return now.isEmpty() || !mayPreventRollback
                 ? Optional.empty()
                 : Optional.of(
                         new Risk.RollbackEnds(step, ReportedVersion.displayText(now), capitalized(futureVersion)));
+    }
+
+    /** A bare number probably means the present product, but that guess is not shown. */
+    private static String withProduct(String wanted, String now) {
+        return wanted.contains(" ") ? wanted : now.substring(0, now.indexOf(' ') + 1) + wanted;
     }
 
     /** Whether the servers have different versions. In the middle of an upgrade, the version of the plan is unknown. */

@@ -179,6 +179,11 @@ public sealed interface Risk {
     @Rated(Level.LOW)
     record RollbackEnds(PlanStep step, String version, String newVersion) implements Risk {}
 
+    /** The version that the servers shall get cannot read all data of their present version, from a file or from a master. */
+    @WireName("Downgrade")
+    @Rated(Level.HIGH)
+    record Downgrade(String version, String newVersion) implements Risk {}
+
     /**
      * The Sentinels forget a server that is down: should it come back, it takes writes as a second master.
      *

@@ -103,6 +103,10 @@ final class AbsenceCauses {
 
     /** Whether the server's log is cut off so shortly before a report that it may begin after a restart, or within a slow crash report. A report comes a timeout after the failure. */
     private boolean beginsShortlyBefore(Entry report) {
+        if (!entries.hasLineBefore(server, report.micros() - AbsenceFinder.ECHO_MICROS)) {
+            // even if the log begins with a start, the report may be about the time before that
+            return true;
+        }
         long earliest = report.micros() - NOTICE_MICROS;
         return !entries.hasLineBefore(server, earliest)
                 && entries.of(server, earliest, report.micros()).noneMatch(entry -> entry.is(RemarkKind.STARTING));

@@ -2,16 +2,18 @@ package org.clusterarium.model.serverlog;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the entries of all logs in order, and finds the periods in which servers were away. */
 final class AbsenceFinder {
     /** A failure report this soon after a return is an echo: it belongs to the absence that has just ended, and is ignored. */
-    private static final long ECHO_MICROS = 3 * Entries.SECOND;
+    static final long ECHO_MICROS = 3 * Entries.SECOND;
 
     /** How late a line about an event can come. A node that hung reads old FAIL messages, and a Sentinel notices a restart only with its next INFO. */
     private static final long LATE_NEWS_MICROS = 60 * Entries.SECOND;
@@ -20,6 +22,9 @@ final class AbsenceFinder {
     private final Identities identities;
     private final List<Absence> found = new ArrayList<>();
     private final Map<Identity, Absence> latestAbsences = new HashMap<>();
+    /** Pairs of a Sentinel and a master that it has reset, and not heard of since. */
+    private final Set<List<Identity>> resetMasters = new HashSet<>();
+
     private final Map<Identity, Entry> lostLinks = new HashMap<>();
 
     private AbsenceFinder(Entries entries) {
@@ -107,6 +112,8 @@ final class AbsenceFinder {
                 case "+sdown", "+odown" -> onReport(server, entry, ECHO_MICROS, isMaster);
                 case "-sdown" -> onWithdrawal(server, entry);
                 case "+convert-to-slave" -> onAnswer(server, entry);
+                case "+reset-master" -> resetMasters.add(List.of(entry.by(), server));
+                case "+slave" -> onReplicaFound(entry);
                 case "+reboot" -> {
                     onRefusal(server, entry, LATE_NEWS_MICROS, isMaster);
                     onAnswer(server, entry);
@@ -189,6 +196,14 @@ final class AbsenceFinder {
             }
             absence.report = absence.report == null ? entry : absence.report;
         }
+    }
+
+    /** SENTINEL RESET clears SDOWN without an event. The replicas that the Sentinel finds afterwards come from an answer of their master. */
+    private void onReplicaFound(Entry entry) {
+        ParsedSentinelEvent.masterIn(entry.remark().quote().text())
+                .map(identities::at)
+                .filter(master -> resetMasters.remove(List.of(entry.by(), master)))
+                .ifPresent(master -> onWithdrawal(master, entry));
     }
 
     /** Ends the absence, but only if this writer has reported it. A cluster clears FAIL of a master late, so the line may be about an earlier absence. */

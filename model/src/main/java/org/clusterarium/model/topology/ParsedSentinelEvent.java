@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 public record ParsedSentinelEvent(String event, String type, Optional<NodeAddress> subject, String rest) {
     private static final Pattern INSTANCE = Pattern.compile(
             "(master|slave|sentinel) (\\S+) (\\S+) ([0-9]{1,5})(?: @ (\\S+) \\S+ [0-9]{1,5})?(?: (.*))?");
+    private static final Pattern MASTER = Pattern.compile(" @ \\S+ (\\S+) (\\d{1,5})\\b");
     private static final Pattern SWITCH = Pattern.compile("(\\S+) \\S+ [0-9]{1,5} (\\S+) ([0-9]{1,5})");
 
     /** Parses an event. The subject of {@code +switch-master <name> <old ip> <old port> <new ip> <new port>} is the new master. */
@@ -33,6 +34,11 @@ public record ParsedSentinelEvent(String event, String type, Optional<NodeAddres
                 ? new ParsedSentinelEvent(
                         event, "master", Optional.of(address(changed.group(2), changed.group(3))), changed.group(1))
                 : new ParsedSentinelEvent(event, "", Optional.empty(), text);
+    }
+
+    /** The master that the text of an event names after {@code @}; empty if it names none. */
+    public static Optional<NodeAddress> masterIn(String text) {
+        return MASTER.matcher(text).results().findFirst().map(found -> address(found.group(1), found.group(2)));
     }
 
     private static NodeAddress address(String host, String port) {

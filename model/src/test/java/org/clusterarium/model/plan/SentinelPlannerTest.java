@@ -391,7 +391,7 @@ class SentinelPlannerTest {
                 0,
                 Optional.empty(),
                 ServerState.ConfigAccess.NOT_FORBIDDEN,
-                new UserLogins(Map.of(), needsPassword)));
+                new UserLogins(Map.of(), needsPassword, false)));
         ClusterPicture picture = new ClusterPicture(
                 seen.topology(), seen.hosts(), Map.of(server(9), master), seen.figures(), seen.watching());
         return PlanPreview.of(

@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.Seeds;
+import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServerStates;
+import org.clusterarium.model.check.UserLogins;
+import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -48,6 +52,7 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanPreviewTest {
@@ -257,6 +262,54 @@ class PlanPreviewTest {
         Plan away = ReplicatePlanner.plan(mixed, id(3), Optional.of(id(1)));
         assertThat(PlanPreview.of(away, mixed, MoveRates.DEFAULT).risks())
                 .contains(new Risk.CannotFollow(id(3), "Valkey 8.1.1", id(1), "Valkey 9.1.2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "redis 8.8.0,8.6,1",
+        "redis 8.8.0,6.2,1",
+        "redis 7.4.7,valkey 8.1,1",
+        "redis 7.0.15,8.0,0",
+        "redis 7.0.15,7.0.14,0",
+        "redis 7.2.11,valkey 9.1,0",
+        "redis 8.6.3,8,0",
+        "redis 8.8.0,9.4,0"
+    })
+    void aVersionThatCannotReadTheDataIsARisk(String now, String wanted, int risks) {
+        ClusterPicture picture =
+                picture(Clusters.fresh(3, 0, 1), SlotLoad.UNIFORM, Map.of(id(0), running(now), id(3), running(now)));
+        Plan plan = MaintenancePlanner.nodeByNode(ClusterPicture.of(picture.topology()), List.of(), false, wanted);
+
+        assertThat(PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks())
+                .filteredOn(Risk.Downgrade.class::isInstance)
+                .hasSize(risks);
+    }
+
+    @Test
+    void aSuccessorThatAMigrationHasLeftReadOnlyIsARisk() {
+        ClusterTopology topology = Clusters.fresh(3, 0, 1);
+        ServerState writable = withSettings(Map.of(ConfigurationCheck.USERS, "default"));
+        ServerState readOnly =
+                withSettings(Map.of(ConfigurationCheck.USERS, "default", WriteCheck.READ_ONLY_AND_WRITTEN, "false"));
+        Risk refuses = new Risk.SuccessorRefuses(id(3), true);
+
+        assertThat(failoverRisks(topology, Map.of(id(0), writable, id(3), readOnly)))
+                .contains(refuses);
+        assertThat(failoverRisks(topology, Map.of(id(0), readOnly, id(3), readOnly)))
+                .doesNotContain(refuses);
+    }
+
+    private static ServerState withSettings(Map<String, String> settings) {
+        return running("redis 7.0.15")
+                .with(new ServerState.Probes(
+                        0,
+                        false,
+                        Set.of(),
+                        0,
+                        0,
+                        Optional.empty(),
+                        ServerState.ConfigAccess.NOT_FORBIDDEN,
+                        UserLogins.of(settings)));
     }
 
     private static ServerState holding(long keys, String replication) {

@@ -31,6 +31,8 @@ class LogIncidentsTest {
             "30 M * Clear FAIL state for node " + A + ": master without slots is reachable again.\n";
 
     private static final String BY_SENTINEL = " (user request from 'id=11 name=sentinel-8fb6fa3f-cmd cmd=exec')";
+    private static final String RESET =
+            "1 X # +sdown master shop 10.0.0.1 6379\n9 X # +reset-master master shop 10.0.0.1 6379\n";
     private static final String SHUTDOWN = "5 M # Redis is now ready to exit, bye bye...\n";
     private static final String RESTART_FROM_SNAPSHOT =
             "9 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n9 M * DB loaded from disk: 0.1 seconds\n"
@@ -48,6 +50,14 @@ class LogIncidentsTest {
                         START + "9 M # User requested shutdown...\n9 M # Redis is now ready to exit, bye bye..."),
                 of("MASTER_LOST CRASHED", START + "9 M # Redis 7.0.15 crashed by signal: 11, si_code: 1"),
                 of("MASTER_LOST VANISHED", START, FAIL),
+                of(
+                        "MASTER_WAS_DOWN UNKNOWN",
+                        START + "3 M * Cluster state changed: ok",
+                        "1 X # +sdown master shop 10.0.0.1 7000\n2 X # -sdown master shop 10.0.0.1 7000"),
+                of("MASTER_LOST NO_QUORUM UNKNOWN", RESET),
+                of(
+                        "MASTER_WAS_DOWN NO_QUORUM UNKNOWN",
+                        RESET + "9 X * +slave slave 10.0.0.2:6379 10.0.0.2 6379 @ shop 10.0.0.1 6379"),
                 of(
                         "CANNOT_SYNC LOGIN_REFUSED",
                         "1 S # Unexpected reply to PSYNC from primary: -NOPERM User default has no permissions to run the 'psync' command"),

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
@@ -96,6 +97,13 @@ public record FleetRow(
     /** Whether the program is connected to it, or is about to connect. */
     boolean isWatched() {
         return deployment.isPresent() || recorded.isPresent();
+    }
+
+    /** Whether it is a recording or a set of log files. Those have no present state. */
+    boolean isRecording() {
+        return deployment
+                .filter(open -> open.kind() == DeploymentKind.RECORDING)
+                .isPresent();
     }
 
     /** The sort key: the health states in their order, then rows that have no state yet, then rows that are not connected. */

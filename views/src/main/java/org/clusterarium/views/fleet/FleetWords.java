@@ -63,8 +63,9 @@ final class FleetWords {
     String headline(List<FleetRow> rows) {
         List<FleetRow> seen =
                 rows.stream().filter(row -> row.state().isPresent()).toList();
-        boolean isConnecting =
-                rows.stream().anyMatch(row -> row.isWatched() && row.state().isEmpty());
+        boolean isConnecting = rows.stream()
+                .anyMatch(row ->
+                        row.isWatched() && !row.isRecording() && row.state().isEmpty());
         if (isConnecting && seen.stream().allMatch(row -> row.state().equals(Optional.of(HealthState.HEALTHY)))) {
             // it is too early to say that all are healthy
             return texts.get("connecting");
@@ -132,6 +133,9 @@ final class FleetWords {
 
     /** The name of the row's state, such as "At risk". */
     String state(FleetRow row) {
+        if (row.isRecording()) {
+            return texts.get("recording");
+        }
         return row.state().map(health::name).orElseGet(() -> texts.get(row.isWatched() ? "connecting" : "closed"));
     }
 

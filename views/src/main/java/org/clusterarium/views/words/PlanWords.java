@@ -205,6 +205,7 @@ public final class PlanWords {
             case Risk.CutOffSuccessor(var replica, var master, var seconds) ->
                 new Object[] {names.apply(replica), names.apply(master), seconds};
             case Risk.EmptySuccessor(var replica, var master) -> of(replica, master);
+            case Risk.Downgrade(var version, var newVersion) -> of(version, newVersion);
             case Risk.CannotFollow(var node, var version, var master, var ofMaster) ->
                 of(node, version, master, ofMaster);
             case Risk.RollbackEnds(var step, var version, var newVersion) ->

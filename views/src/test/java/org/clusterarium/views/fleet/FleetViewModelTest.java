@@ -33,6 +33,7 @@ import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.fleet.FleetIncidents.FleetIncident;
+import org.clusterarium.views.sentinel.SampleSentinels;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Test;
 
@@ -272,5 +273,18 @@ class FleetViewModelTest {
         assertThat(words.problem(silent)).startsWith("Nothing is listening on 10.0.0.7:6379");
         assertThat(words.lastIncident(silent)).isEqualTo("none seen");
         assertThat(words.lastIncident(fine)).endsWith(", 8.0 s");
+    }
+
+    @Test
+    void aRecordingIsNotSaidToConnect() {
+        FleetRow row = new FleetRow(
+                "logs",
+                Optional.empty(),
+                Optional.of(SampleSentinels.recorded()),
+                Optional.empty(),
+                Optional.empty(),
+                0);
+        assertThat(words.state(row)).isEqualTo("Recording");
+        assertThat(words.headline(List.of(row))).doesNotContain("Connecting");
     }
 }

@@ -177,6 +177,7 @@ public final class WizardForms {
         TextField weight = new TextField();
         weight.setId("rebalance-weight-" + id(share.node().address()));
         weight.setPrefColumnCount(4);
+        weight.setMinWidth(TextField.USE_PREF_SIZE);
         ScreenReaderText.name(
                 weight, texts.get("field.weights") + " " + share.node().name());
         weight.textProperty().bindBidirectional(share.weight());
