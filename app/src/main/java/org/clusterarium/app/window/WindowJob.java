@@ -75,8 +75,7 @@ final class WindowJob {
         WindowHost host;
         try {
             host = WindowHost.open(
-                    () -> withSystemAppearance(
-                            WindowSettingsJson.read(loading.join().settings().window())),
+                    () -> withSystemAppearance(loading.join().settings().window()),
                     window -> showFirstPage(window, opening.join()),
                     () -> report.ifPresent(StartReport::painted));
         } catch (WindowException e) {
@@ -126,9 +125,10 @@ final class WindowJob {
         return 0;
     }
 
-    /** The saved settings; at the first start, with the system's colour scheme, contrast and reduced motion. On the window's thread. */
-    private WindowSettings withSystemAppearance(WindowSettings saved) {
-        if (Files.exists(environment.settingsFile())) {
+    /** The saved settings; until a theme is saved, with the system's colour scheme, contrast and reduced motion. On the window's thread. */
+    private static WindowSettings withSystemAppearance(JsonNode json) {
+        WindowSettings saved = WindowSettingsJson.read(json);
+        if (WindowSettingsJson.hasTheme(json)) {
             return saved;
         }
         Platform.Preferences system = Platform.getPreferences();

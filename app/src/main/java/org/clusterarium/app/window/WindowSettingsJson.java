@@ -25,6 +25,11 @@ public final class WindowSettingsJson {
                 .put("maximized", window.isMaximized());
     }
 
+    /** Whether a theme was saved. The file can exist without one, because it also holds the connections. */
+    static boolean hasTheme(JsonNode json) {
+        return json.has("theme");
+    }
+
     /** Reads the fields. A value that is missing or invalid becomes the default. */
     public static WindowSettings read(JsonNode json) {
         WindowSettings defaults = WindowSettings.DEFAULT;

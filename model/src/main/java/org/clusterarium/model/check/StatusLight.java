@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeId;
 
 /**
  * A status light shown in lesson experiments: a yes/no question about a deployment and its answer at one moment.
@@ -80,9 +83,15 @@ public record StatusLight(Question question, Answer answer, long figure) {
         return !snapshot.topology().has(Capability.SLOTS) && watched > 0 && writableMasters(snapshot) > watched;
     }
 
+    /** A planned failover pauses the old master. The client of a lab feels that a second before a poll can prove it. */
+    private static boolean holdsProbeBack(NodeId master, DeploymentSnapshot snapshot) {
+        NodeStatus status = snapshot.nodes().get(master);
+        return snapshot.probe().isDown() && status != null && status.obstacles().contains(WriteObstacle.CLIENTS_WAIT);
+    }
+
     private static long writableMasters(DeploymentSnapshot snapshot) {
         return snapshot.topology().masters().stream()
-                .filter(master -> snapshot.acceptsWrites(master.id()))
+                .filter(master -> snapshot.acceptsWrites(master.id()) && !holdsProbeBack(master.id(), snapshot))
                 .count();
     }
 

@@ -221,6 +221,11 @@ final class BrokenMoves {
 
     /** Whether clients reach stranded keys by now: their master has got the slots, or the owner sends clients there by ASK. */
     private static boolean isReadable(Finding finding, ClusterTopology now) {
+        if (finding instanceof SlotFinding.MigrationTargetLost(var source, var _, var open)) {
+            // a repair has completed the move since the survey
+            SlotSet owned = now.slotsOf(source);
+            return !owned.isEmpty() && open.and(owned.plus(now.markedSlots())).isEmpty();
+        }
         return finding instanceof SlotFinding.KeysStranded stranded
                 && stranded.slots()
                         .minus(now.slotsOf(stranded.node()))

@@ -72,6 +72,9 @@ final class NodeSymptoms {
 
     private long answersSinceMicros = Long.MIN_VALUE;
 
+    /** Masters that Sentinels have reported as down, but that took writes at every poll since. */
+    private final Set<NodeId> stillWriting = new HashSet<>();
+
     /** The two symptoms of a lost master. */
     private record Failure(Symptom silence, Symptom refusal) {}
 
@@ -123,6 +126,8 @@ final class NodeSymptoms {
         successors.note(before, now, changeMicros, changeMicros == gapEndMicros);
         detectLostServers(before, now, changeMicros);
         detectLostSuccessors(now);
+        stillWriting.removeIf(
+                master -> lost.containsKey(master) && !now.snapshot().acceptsWrites(master));
         lostBeforeGap.clear();
         detectTakeovers(before, now, changeMicros);
         confirmDoubtedTakeovers(before, now);
@@ -234,8 +239,16 @@ final class NodeSymptoms {
         lost.put(id, silence);
         if (wasServing) {
             int slots = node.slots().size();
-            Symptom refusal =
-                    Symptom.of(since, HealthState.OUTAGE, until -> new IncidentFact.WritesRefused(since, slots, until));
+            // only a cluster node stops writes by itself when it is cut off
+            if (!isSilent && !before.topology().has(Capability.BUS)) {
+                stillWriting.add(id);
+            }
+            Symptom refusal = new Symptom(
+                    since,
+                    HealthState.OUTAGE,
+                    until -> !isSilent && stillWriting.contains(id)
+                            ? Stream.empty()
+                            : Stream.of(new IncidentFact.WritesRefused(since, slots, until)));
             watchFailure(
                     node,
                     before,

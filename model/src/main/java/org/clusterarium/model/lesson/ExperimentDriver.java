@@ -58,9 +58,15 @@ public final class ExperimentDriver {
         run.skip(lab.nowMicros());
     }
 
-    /** Returns the experiment's result so far. */
+    /** Returns the experiment's result so far. Writes that a later fault loses do not count. */
     public ExperimentRun.Result result() {
-        return run.result(latest(lab), lab.nowMicros());
+        long now = lab.nowMicros();
+        long until = lab.timeline().events(Math.min(now, run.endMicros().orElse(now)) + 1, now + 1).stream()
+                .filter(TraceEvent.FaultInjected.class::isInstance)
+                .mapToLong(TraceEvent::timeMicros)
+                .findFirst()
+                .orElse(now);
+        return run.result(lab.timeline().snapshotAt(until), until);
     }
 
     /** Returns the result if the experiment had ended by that time, and the user had injected no fault and sent no key command since. */

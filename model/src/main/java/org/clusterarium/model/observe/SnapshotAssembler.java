@@ -266,7 +266,9 @@ public final class SnapshotAssembler {
             for (ClusterNode node : topology.nodes()) {
                 LabNode process = around.processes().get(node.id());
                 Host host = process == null
-                        ? strangers.computeIfAbsent(node.address().machine(), address -> announced(node, address))
+                        ? strangers.computeIfAbsent(
+                                node.address().machine(),
+                                address -> around.hostAt(address).orElseGet(() -> announced(node, address)))
                         : process.host();
                 byHost.computeIfAbsent(host, unseen -> new ArrayList<>()).add(node.id());
             }

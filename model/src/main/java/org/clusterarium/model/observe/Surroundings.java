@@ -55,6 +55,13 @@ public record Surroundings(
         return hosts.size() > 1 && hosts.get(0).address().equals(hosts.get(1).address());
     }
 
+    /** The only host with this address. A removed node that gossip has brought back has no process, but belongs there. */
+    Optional<Host> hostAt(String address) {
+        return hosts.stream()
+                .filter(host -> host.address().equals(address) && !sharesAddress())
+                .findFirst();
+    }
+
     /** The addresses of the servers and Sentinels of a host. */
     List<NodeAddress> addressesOn(Host host) {
         return processesOn(host).stream().map(LabNode::address).toList();

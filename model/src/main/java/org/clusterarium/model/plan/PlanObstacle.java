@@ -131,7 +131,7 @@ public enum PlanObstacle {
             "{0} is a cluster node and cannot follow a master outside its cluster. Start it without cluster-enabled"),
     HAS_COMPANY("{0} is a replica, or has replicas. Only a separate server can become a replica here"),
     KNOWS_OTHERS(
-            "{0} already belongs to a cluster. Remove it there first. If that cluster no longer exists, send CLUSTER RESET to {0}"),
+            "{0} already belongs to a cluster. If that is another one, remove it there first. If it no longer exists, send CLUSTER RESET to {0}"),
     SEVERAL_CLUSTERS("These nodes belong to different clusters: {0}. Name nodes of one cluster only"),
     HAS_SLOTS("{0} is not empty, because it owns slots. CLUSTER RESET removes them"),
     NOT_EMPTY("{0} is not empty (keys: {1}). Only an empty server can join"),

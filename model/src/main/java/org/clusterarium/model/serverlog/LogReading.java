@@ -91,7 +91,14 @@ public final class LogReading {
         statements.sort(Statement.BY_TIME);
         long from = servers.stream().mapToLong(this::from).min().orElse(0);
         long to = servers.stream().mapToLong(this::to).max().orElse(from);
-        List<Silence> silences = Silence.of(statements, directory);
+        // a Sentinel that stops is no server, and must not be drawn as a dead master
+        List<NodeId> sentinels = servers.stream()
+                .filter(LoggedServer::isSentinel)
+                .map(directory::of)
+                .toList();
+        List<Silence> silences = Silence.of(statements, directory).stream()
+                .filter(silence -> !sentinels.contains(silence.node()))
+                .toList();
         LogReplay replay =
                 new LogReplay(directory, members(), new SnapshotBuilder(isCluster ? Shape.LOGGED : Shape.REPLICATION));
         replay.run(from, statements, silences);

@@ -17,6 +17,7 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProbeReport.Outage;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Sentinels;
@@ -102,6 +103,22 @@ class StatusLightTest {
         assertThat(StatusLight.of(servers(before, ONE, TWO)))
                 .contains(new StatusLight(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
         assertThat(StatusLight.of(servers(before, ONE))).contains(new StatusLight(Question.WRITES_KEPT, Answer.YES, 0));
+    }
+
+    @Test
+    void anOldMasterAtWhichTheClientWaitsMakesNoSplitBrain() {
+        ProbeReport waiting = new ProbeReport(
+                9,
+                1,
+                OptionalLong.empty(),
+                List.of(new ProbeReport.Outage(SlotSet.ALL.ranges().getFirst(), 0, OptionalLong.empty())));
+        for (ProbeReport probe : List.of(waiting, ProbeReport.NONE)) {
+            DeploymentSnapshot two = servers(probe, ONE, TWO)
+                    .with(new Sentinels(3).reports())
+                    .withObstacle(
+                            WriteObstacle.CLIENTS_WAIT, status -> status.id().equals(ONE));
+            assertThat(StatusLight.isSplit(two)).isEqualTo(!probe.isDown());
+        }
     }
 
     @Test

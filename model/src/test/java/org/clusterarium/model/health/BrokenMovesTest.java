@@ -48,4 +48,18 @@ class BrokenMovesTest {
         new BrokenMoves().addTo(findings, before.with(List.of(migrating, importing)));
         assertThat(findings).isEmpty();
     }
+
+    @Test
+    void aLostTargetIsNoOutageOnceItsSlotsHaveLeftTheSource() {
+        ClusterTopology now = Clusters.fresh(3, 0, 1);
+        ClusterNode source = now.masters().getFirst();
+        Finding moved = new SlotFinding.MigrationTargetLost(
+                source.id(), Clusters.id(5), now.masters().getLast().slots());
+        Finding kept = new SlotFinding.MigrationTargetLost(source.id(), Clusters.id(5), source.slots());
+        List<Finding> findings = new ArrayList<>(List.of(moved, kept));
+
+        new BrokenMoves().addTo(findings, now);
+
+        assertThat(findings).containsExactly(kept);
+    }
 }

@@ -563,6 +563,22 @@ class IncidentTrackerTest {
     }
 
     @Test
+    void aMasterThatOnlySentinelsHaveLostRefusesNoWrites() {
+        ClusterNode master = server(1, Optional.empty());
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
+        sentinels = new Sentinels(3).reports();
+        poll(3);
+        sentinels = new Sentinels(3).master("master,s_down,o_down").reports();
+        flag(master.id());
+        poll(5);
+        assertThat(only().facts()).hasOnlyElementsOfType(IncidentFact.CutOff.class);
+
+        dead = Set.of(master.id());
+        poll(1);
+        assertThat(only().isRefusing()).isTrue();
+    }
+
+    @Test
     void anOutageLastsUntilASentinelSendsClientsToTheSuccessor() {
         ClusterNode master = server(1, Optional.empty());
         ClusterNode replica = server(2, Optional.of(master.id()));

@@ -267,6 +267,20 @@ class SnapshotAssemblerTest {
     }
 
     @Test
+    void aNodeWithoutAProcessStandsOnTheHostThatHasItsAddress() {
+        Surroundings onlyA = Surroundings.ofLab(
+                HOSTS,
+                List.of(process(A, 0, 7000, ProcessState.RUNNING, 10)),
+                List.of(),
+                Optional.of(Map.of()),
+                ProbeReport.NONE);
+        DeploymentSnapshot snapshot = SnapshotAssembler.assemble(
+                whole(), List.of(observation("127.0.0.11", 7000, view(WHOLE, A), 3, true, 100)), onlyA, 2_000);
+        assertThat(snapshot.hosts()).extracting(HostStatus::host).isEqualTo(HOSTS);
+        assertThat(snapshot.hosts().get(1).nodes()).contains(B);
+    }
+
+    @Test
     void openSlotsComeFromTheNodesThatHaveThem() {
         DeploymentSnapshot snapshot = SnapshotAssembler.assemble(
                 DeploymentSnapshot.EMPTY,

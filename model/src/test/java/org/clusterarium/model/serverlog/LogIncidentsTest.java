@@ -219,6 +219,17 @@ class LogIncidentsTest {
     }
 
     @Test
+    void aSentinelThatRestartsIsNoServerOfTheReplay() {
+        String start = " X # oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n";
+        LogReport report = read(List.of(0 + start
+                + "0 X * Running mode=sentinel, port=26379.\n5 X # User requested shutdown...\n5 X # Sentinel is now ready to exit, bye bye...\n"
+                + 9 + start));
+
+        assertThat(report.recording().snapshots())
+                .allMatch(poll -> poll.topology().nodes().isEmpty());
+    }
+
+    @Test
     void severalIncidentsAreListedWorstFirst() {
         LogReport report = read(List.of("1 X # +switch-master shop 10.0.0.1 6379 10.0.0.2 6379\n"
                 + "150 X # +sdown sentinel " + B + " 10.0.0.3 26379 @ shop 10.0.0.2 6379\n"

@@ -64,7 +64,11 @@ final class FieldWriter {
                 : owners.stream().map(node -> names.of(node.id())).collect(Collectors.joining(", "));
         fields.add(field("slotOwner", owner));
         boolean covered = snapshot.health().coveredSlots().contains(slot);
-        fields.add(field("slotAnswers", messages.get(covered ? "slot.answers" : "slot.silent")));
+        boolean isMisdirected = owners.stream()
+                .flatMap(node -> node.openSlots().stream())
+                .anyMatch(open -> open.slot() == slot && snapshot.topology().leadsToLostNode(open));
+        String whenCovered = isMisdirected ? "slot.partly" : "slot.answers";
+        fields.add(field("slotAnswers", messages.get(covered ? whenCovered : "slot.silent")));
         owners.stream()
                 .flatMap(node -> node.openSlots().stream())
                 .filter(open -> open.slot() == slot)

@@ -63,7 +63,7 @@ public final class ChallengeWords {
                 .map(fault -> faults.done(fault, NodeNames.of(end)::of))
                 .collect(Collectors.joining(" · "));
         if (!tried.isEmpty()) {
-            sentences.add(texts.get("challenge.tried", tried));
+            sentences.add(texts.get(isSolved ? "challenge.triedLast" : "challenge.tried", tried));
         }
         sentences.add(texts.get(
                 "challenge.end",

@@ -1,5 +1,6 @@
 package org.clusterarium.views.lesson;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -18,6 +19,22 @@ import org.commonmark.node.Node;
 public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
     public Lesson {
         pages = List.copyOf(pages);
+    }
+
+    /** Returns an equal lesson whose unchanged pages are the objects of an earlier version. Votes and results belong to those objects. */
+    Lesson keepingPagesOf(Lesson earlier) {
+        List<Page> kept = new ArrayList<>(pages);
+        for (int i = 0; i < Math.min(kept.size(), earlier.pages.size()); i++) {
+            if (kept.get(i).equals(earlier.pages.get(i))) {
+                kept.set(i, earlier.pages.get(i));
+            }
+        }
+        return new Lesson(title, minutes, lab, kept);
+    }
+
+    /** Whether this very object is the experiment of a page. Two pages can have equal ones. */
+    boolean has(Experiment experiment) {
+        return pages.stream().flatMap(page -> page.experiment().stream()).anyMatch(own -> own == experiment);
     }
 
     public record Page(String title, List<Block> blocks) {

@@ -112,6 +112,8 @@ public final class LessonViewModel {
     /** Gives a lesson from its first page on, and starts the lab that it needs. */
     public void open(Lesson next) {
         endLab();
+        votes.clear();
+        runs.clear();
         show(next, 0);
         startLab();
     }
@@ -121,7 +123,9 @@ public final class LessonViewModel {
         if (lesson.get().filter(old -> old.lab().equals(changed.lab())).isEmpty()) {
             open(changed);
         } else {
-            show(changed, Math.min(page.get(), changed.pages().size() - 1));
+            show(
+                    changed.keepingPagesOf(lesson.get().orElseThrow()),
+                    Math.min(page.get(), changed.pages().size() - 1));
         }
     }
 
@@ -155,9 +159,8 @@ public final class LessonViewModel {
 
     private void show(Lesson next, int at) {
         problem.set("");
-        votes.clear();
         attempt = Optional.empty();
-        runs.clear();
+        runs.keySet().removeIf(experiment -> !next.has(experiment));
         page.set(0);
         lesson.set(Optional.of(next));
         page.set(at);

@@ -181,7 +181,7 @@ public final class MigrationView extends ScrollPane {
             addPanel("preview", List.of(lines));
             addPanel("notes", noticeRows(shown, Notice.Level.NOTE));
             addPanel("risks", noticeRows(shown, Notice.Level.RISK));
-            getChildren().addAll(buttons(preview.isResumed()), activity);
+            getChildren().addAll(activity, buttons(preview.isResumed()));
         }
 
         private void addPanel(String title, List<Node> content) {

@@ -40,6 +40,8 @@ final class NoticeView extends HBox {
         setId("notice");
         getStyleClass().add("notice");
         setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
+        // its bounds include the shadow, which would take the clicks of the controls below
+        setPickOnBounds(false);
         setAccessibleRole(AccessibleRole.TEXT);
         text.setWrapText(true);
         Button close = new Button();

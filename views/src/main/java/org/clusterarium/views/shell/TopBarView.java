@@ -244,7 +244,7 @@ final class TopBarView extends HBox {
 
     private void show(Pills pills) {
         updateOperateMenu();
-        Parts.show(picker, !(window.page().get() instanceof Page.Migration));
+
         updateTitle();
         showIfNeeded(mode, pills.mode().isPresent());
         showIfNeeded(simulated, pills.simulated());

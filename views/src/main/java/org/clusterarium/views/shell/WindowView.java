@@ -15,6 +15,7 @@ import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ComboBoxBase;
+import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.DragEvent;
 import javafx.scene.input.InputEvent;
@@ -276,13 +277,17 @@ public final class WindowView extends StackPane {
                 && (event.getCode() == KeyCode.LEFT || event.getCode() == KeyCode.RIGHT);
         // intercept Ctrl+Enter, because lists, trees and canvases would treat it as a plain Enter
         boolean appliesPlan = event.getCode() == KeyCode.ENTER && event.isShortcutDown() && !isTyping;
-        boolean turnsPage = (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP)
-                && window.lesson().isBeside().get();
-        if (event.getCode() == KeyCode.SPACE && !controlUsesSpaceKey || steps || turnsPage || appliesPlan) {
+
+        if (event.getCode() == KeyCode.SPACE && !controlUsesSpaceKey || steps || turnsPage(event) || appliesPlan) {
             onKey(event);
         } else if (isPresenting && !isTyping && event.getCode().isDigitKey() && !event.isShortcutDown()) {
             window.lesson().vote(event.getText().isEmpty() ? 0 : event.getText().charAt(0) - '0');
         }
+    }
+
+    private boolean turnsPage(KeyEvent event) {
+        return (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP)
+                && window.lesson().isBeside().get();
     }
 
     private void onKey(KeyEvent event) {
@@ -290,7 +295,9 @@ public final class WindowView extends StackPane {
             return;
         }
         boolean typing = event.getTarget() instanceof TextInputControl;
-        boolean plain = !event.isShortcutDown() && !event.getCode().isFunctionKey();
+        // a field with one line, such as that for votes, has no use for the keys of a remote
+        boolean isRemote = event.getTarget() instanceof TextField && turnsPage(event);
+        boolean plain = !event.isShortcutDown() && !event.getCode().isFunctionKey() && !isRemote;
         if (event.getCode() == KeyCode.ESCAPE) {
             new EscapeKey(window).press();
             content.requestFocus();

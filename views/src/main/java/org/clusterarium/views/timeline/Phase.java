@@ -58,7 +58,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         FORGOTTEN(Token.LINE_STRONG),
         /** Nodes are switched off that the others had given up already. */
         OFF_NOTICED(Token.WARN),
-        /** Replicas are down, perhaps with Sentinels, while all masters serve. */
+        /** Replicas are down while all masters serve. It lasts until the Sentinels that failed with them are back too. */
         REPLICA_DOWN(Token.WARN),
         /** A fault that stops no node and starts no failover, so that the nodes may never notice it. */
         IMPAIRED(Token.WARN),

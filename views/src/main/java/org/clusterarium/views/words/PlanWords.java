@@ -198,7 +198,8 @@ public final class PlanWords {
             case Risk.KeysMissing(var replica, var master, var keys, var all) -> of(replica, master, keys, all);
             case Risk.TwoMasters(var old, var replica) -> of(old, replica);
             case Risk.NoHandover(var master, var replica) -> of(master, replica);
-            case Risk.SuccessorRefuses(var replica, var refusesWrites) -> of(replica, refusesWrites ? 1 : 0);
+            case Risk.SuccessorRefuses(var replica, var refusesWrites) ->
+                new Object[] {names.apply(replica), refusesWrites ? 1 : 0};
             case Risk.SuccessorLacksUsers(var replica, var master, var users) -> of(replica, master, users);
             case Risk.StaleSuccessor(var replica, var newer, var bytes) -> of(replica, newer, quantities.bytes(bytes));
             case Risk.SentinelsUninformed(var old, var replica) -> of(old, replica);
@@ -213,7 +214,7 @@ public final class PlanWords {
             case Risk.ServerForgotten(var server, var master) -> of(nameAt(server), master);
             case Risk.SentinelForgotten(var sentinel, var master) -> of(nameAt(sentinel), master);
             case Risk.KeysDropped(var node, var master, var keys, var theirs) -> of(node, master, keys, theirs);
-            case Risk.WritesStop(var master, var wanted, var passes) -> of(master, wanted);
+            case Risk.WritesStop(var master, var wanted, var passes) -> new Object[] {names.apply(master), wanted};
             case Risk.Setting(var effect, var option, var nodes) -> of(option, nodes);
             case Risk.Uncovered(var slots) -> of(slots);
             case Risk.FewMasters(var masters) -> of(masters);

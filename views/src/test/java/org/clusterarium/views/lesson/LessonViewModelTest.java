@@ -250,6 +250,15 @@ class LessonViewModelTest {
     }
 
     @Test
+    void votesOutliveAChangeOfAnotherPage() {
+        String text = "# Title\n## First\n[(X)] yes\n[( )] no\n## Second\n";
+        lesson.open(LessonReader.read(text + "old"));
+        lesson.vote(1);
+        lesson.revise(LessonReader.read(text + "new"));
+        assertThat(lesson.votes(lesson.current().choices().getFirst())).isEqualTo(1);
+    }
+
+    @Test
     void aChangedLabIsStarted() {
         lesson.open(given());
         NewLab other = LessonCatalog.lesson("sentinels-vote", Locale.ENGLISH).lab();

@@ -24,6 +24,9 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.serverlog.Claim;
 import org.clusterarium.model.serverlog.LogIncident;
 import org.clusterarium.model.text.RecordFile;
@@ -162,6 +165,18 @@ class FindingWordsTest {
                 .isEqualTo("No master owns 8 slots (1, 3, 5-9, 20)");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh-CN"})
+    void everyKindOfRiskHasATextInBothLanguages(String language) throws ReflectiveOperationException {
+        PlanWords words = new PlanWords(Locale.forLanguageTag(language), id -> "01:6381");
+        for (Class<?> kind : WireNames.kinds(Risk.class).values()) {
+            assertThat(words.risk((Risk) sample(kind)))
+                    .as(kind.getSimpleName())
+                    .isNotBlank()
+                    .doesNotContain("{");
+        }
+    }
+
     private static Object sample(Class<?> kind) throws ReflectiveOperationException {
         Class<?>[] types = Arrays.stream(kind.getRecordComponents())
                 .map(RecordComponent::getType)
@@ -173,6 +188,19 @@ class FindingWordsTest {
     }
 
     private static Object value(RecordComponent component) {
+        Finding finding = new MembershipFinding.NotAsked(NODE);
+        Map<Class<?>, Object> ofRisks = Map.of(
+                Finding.class,
+                finding,
+                PlanStep.class,
+                new PlanStep.Reset(NODE, false),
+                Plan.SlotMove.class,
+                new Plan.SlotMove(NODE, SampleDeployment.HOST03_6382, SlotSet.ALL));
+        if (ofRisks.containsKey(component.getType())) {
+            return ofRisks.get(component.getType());
+        } else if (component.getGenericType().getTypeName().endsWith(".Finding>")) {
+            return List.of(finding);
+        }
         boolean isNested = component.getGenericType().getTypeName().startsWith("java.util.List<java.util.List<");
         return isNested ? List.of(List.of(NODE)) : value(component.getType());
     }

@@ -93,6 +93,15 @@ public final class AclProbes {
                 .collect(Collectors.toSet());
     }
 
+    /** Whether a reply to ACL LIST has a client's user with all commands. An operator has then ended the read-only state of a migration by hand. */
+    static boolean hasUnrestrictedUser(NodeReply rules) {
+        return rules.items().stream()
+                .flatMap(line -> line.text().stream())
+                .anyMatch(line -> line.matches(ENABLED)
+                        && line.endsWith(" +@all")
+                        && !MigrationUsers.contains(line.split(" ", 3)[1]));
+    }
+
     /** The commands that write on this server; empty if it does not list them. */
     public Optional<WriteCommands> writeCommands() {
         return Optional.of(ask(NodeCommand.of("COMMAND")))

@@ -337,12 +337,14 @@ public final class Inspector {
                     .flatMap(reply -> reply.items().stream())
                     .flatMap(user -> user.name().stream())
                     .toList();
-            if (all.stream().anyMatch(user -> MigrationUsers.originalOf(user).isPresent())) {
+            List<NodeReply> logins = queries.ask(node, ReplicaLogin.COMMANDS);
+            if (all.stream().anyMatch(user -> MigrationUsers.originalOf(user).isPresent())
+                    && (logins.isEmpty() || !AclProbes.hasUnrestrictedUser(logins.getLast()))) {
                 configuration.put(
                         WriteCheck.READ_ONLY_AND_WRITTEN,
                         Boolean.toString(new AclProbes(queries, node).hasDeniedWrites(STILL_WRITTEN)));
             }
-            List<NodeReply> logins = queries.ask(node, ReplicaLogin.COMMANDS);
+
             Set<String> unusable = logins.isEmpty() ? Set.of() : AclProbes.unusableUsers(logins.getLast());
             String users = all.stream()
                     .filter(user -> !unusable.contains(user))

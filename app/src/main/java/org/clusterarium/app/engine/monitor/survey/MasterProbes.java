@@ -161,15 +161,17 @@ public final class MasterProbes {
     /** Probes with a script, but only a server that can pause writes and may have run CLIENT PAUSE. On older ones a migration would take it for a client's. */
     private static boolean isPausedByProbe(NodeQueries questions, NodeAddress node) {
         return replyMatches(questions, node, PAUSED_ONCE, "INFO", "commandstats")
-                && canPauseWrites(questions, node)
-                && isHeldBack(questions, node);
+                && probe(questions, node)
+                        .filter(probe -> isHeldBack(questions, node, probe))
+                        .isPresent();
     }
 
     /** Whether the server runs the probe script, which no pause allows. Servers keep adding commands that block their client for reasons of their own. */
     private static boolean letsProbePass(NodeQueries questions, NodeAddress node) {
-        return canPauseWrites(questions, node)
+        Optional<NodeCommand> probe = probe(questions, node);
+        return probe.isPresent()
                 && questions
-                        .sendOnSeparateConnection(node, AclRights.script("ping"))
+                        .sendOnSeparateConnection(node, probe.get())
                         .thenApply(reply -> reply.answered()
                                 && !(reply instanceof NodeReply.Error || reply instanceof NodeReply.Nil))
                         .exceptionally(refused -> false)
@@ -178,11 +180,19 @@ public final class MasterProbes {
                         .join();
     }
 
-    private static boolean canPauseWrites(NodeQueries questions, NodeAddress node) {
-        return Abilities.of(Abilities.QUESTIONS.stream()
-                        .map(question -> questions.ask(node, question))
-                        .toList())
-                .has(Ability.PAUSE_WRITES);
+    /**
+     * A harmless command that a write pause holds back; empty if the server cannot pause writes. On Redis 6.2 the script would fail, and would spoil the
+     * statistics of EVAL. That version pauses every subcommand of SCRIPT.
+     */
+    private static Optional<NodeCommand> probe(NodeQueries questions, NodeAddress node) {
+        Abilities abilities = Abilities.of(Abilities.QUESTIONS.stream()
+                .map(question -> questions.ask(node, question))
+                .toList());
+        if (!abilities.has(Ability.PAUSE_WRITES)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                abilities.has(Ability.ACL_DRYRUN) ? AclRights.script("ping") : NodeCommand.of("SCRIPT", "EXISTS", "0"));
     }
 
     private static boolean replyMatches(
@@ -195,9 +205,9 @@ public final class MasterProbes {
      * Whether the server holds a probe script back. A write pause also blocks scripts, even one that only reads. A slow network delays the reply too, so the
      * server must list the script as blocked, unless it refuses CLIENT LIST.
      */
-    private static boolean isHeldBack(NodeQueries questions, NodeAddress node) {
+    private static boolean isHeldBack(NodeQueries questions, NodeAddress node, NodeCommand command) {
         CompletableFuture<NodeReply> probe = questions
-                .sendOnSeparateConnection(node, AclRights.script("ping"))
+                .sendOnSeparateConnection(node, command)
                 .exceptionally(refused -> NodeReply.Text.of(""))
                 .toCompletableFuture();
         probe.copy()

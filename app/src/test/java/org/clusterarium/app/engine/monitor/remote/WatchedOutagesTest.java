@@ -348,6 +348,20 @@ class WatchedOutagesTest {
     }
 
     @Test
+    void aPauseOfRedis62IsFoundWithoutAScript() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_6_2, 1);
+                RemoteSession session = open(pair.server(0))) {
+            RedisProcess master = pair.server(0);
+            master.send("CLIENT", "PAUSE", "600000", "WRITE");
+            Await.until("it is found", () -> session.latest().refusals().containsValue(WriteObstacle.PAUSED));
+            master.send("CLIENT", "UNPAUSE");
+            Await.until("it is gone", () -> session.latest().refusals().isEmpty());
+
+            assertThat(master.ask("INFO", "commandstats")).doesNotContain("cmdstat_eval");
+        }
+    }
+
+    @Test
     void aPauseGoesOnWhenAWaitingClientGivesUp() throws IOException {
         try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
                 RemoteSession session = open(pair.server(0))) {

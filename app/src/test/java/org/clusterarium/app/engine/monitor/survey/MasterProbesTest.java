@@ -71,4 +71,16 @@ class MasterProbesTest {
         assertThat(new AclProbes(questions, NodeAddress.of("127.0.0.1", 6379)).hasDeniedWrites(Duration.ofMinutes(1)))
                 .isFalse();
     }
+
+    @Test
+    void onlyAUserOfClientsEndsTheReadOnlyStateOfAMigration() {
+        NodeReply writer = NodeReply.Text.of("user clusterarium-migration on #0a ~* +@all");
+        NodeReply reader = NodeReply.Text.of("user default on nopass ~* +@all -@write");
+        NodeReply restored = NodeReply.Text.of("user default on nopass ~* +@all");
+
+        assertThat(AclProbes.hasUnrestrictedUser(new NodeReply.Array(List.of(writer, reader))))
+                .isFalse();
+        assertThat(AclProbes.hasUnrestrictedUser(new NodeReply.Array(List.of(writer, restored))))
+                .isTrue();
+    }
 }
