@@ -80,6 +80,11 @@ public final class ReplicationAssembler {
         hearsay.removeAll(watched.keySet());
     }
 
+    /** Takes over a server that another assembler has seen, so that it stays even if it never answers this one. */
+    public void recall(ClusterNode server) {
+        remember(server.with(NodeFlag.FAIL, false).with(NodeFlag.PFAIL, false));
+    }
+
     /** Takes from earlier polls the chains that lead through a silent replica. The answers alone would make that replica a master. */
     public void recallChains(ClusterTopology polled, List<NodeObservation> answers) {
         Set<NodeId> answering = ids(answers);
@@ -92,7 +97,7 @@ public final class ReplicationAssembler {
                         .isPresent())
                 .flatMap(self -> Stream.concat(Stream.of(self.id()), polled.mastersAbove(self.id())))
                 .flatMap(id -> polled.node(id).stream())
-                .forEach(node -> remember(node.with(NodeFlag.FAIL, false).with(NodeFlag.PFAIL, false)));
+                .forEach(this::recall);
     }
 
     /** Leaves these servers out of the views until the next call. They are remembered, because their removal may fail. */

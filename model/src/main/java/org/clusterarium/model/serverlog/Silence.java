@@ -54,6 +54,7 @@ record Silence(long micros, NodeId node, boolean isOver) {
         private final Map<NodeId, Long> linkLostMicros = new HashMap<>();
 
         private final Map<NodeId, Boolean> silent = new HashMap<>();
+        private final Map<NodeId, Long> lastSeenMicros = new HashMap<>();
         private final List<Silence> found = new ArrayList<>();
 
         Finder(Directory directory) {
@@ -61,6 +62,12 @@ record Silence(long micros, NodeId node, boolean isOver) {
         }
 
         List<Silence> find(List<Statement> statements) {
+            for (Statement statement : statements) {
+                lastSeenMicros.put(statement.by(), statement.micros());
+                if (statement.remark().kind() == RemarkKind.CLEARED) {
+                    lastSeenMicros.put(new NodeId(statement.remark().subject()), statement.micros());
+                }
+            }
             for (Statement statement : statements) {
                 Remark remark = statement.remark();
                 if (SIGNS_OF_LIFE.contains(remark.kind())) {
@@ -84,7 +91,7 @@ record Silence(long micros, NodeId node, boolean isOver) {
                         linkLostMicros.remove(masterByReplica.getOrDefault(statement.by(), statement.by()));
                         linkLostMicros.remove(statement.by());
                     }
-                    case AGREED, TOLD -> markDown(new NodeId(remark.subject()), Long.MAX_VALUE);
+                    case AGREED, TOLD -> markFailed(new NodeId(remark.subject()), remark.micros());
                     case EVENT -> suspected(remark).ifPresent(node -> markDown(node, Long.MAX_VALUE));
                     case ENDED, CRASHED -> {
                         linkLostMicros.put(
@@ -109,6 +116,14 @@ record Silence(long micros, NodeId node, boolean isOver) {
                     .filter(news -> !news.type().equals("sentinel"))
                     .flatMap(ParsedSentinelEvent::subject)
                     .flatMap(address -> directory.at(address.hostAndPort()));
+        }
+
+        /** No server logs a lost link if a master dies together with its replicas. The end of its own log then shows that it stays away. */
+        private void markFailed(NodeId node, long micros) {
+            if (lastSeenMicros.getOrDefault(node, Long.MAX_VALUE) < micros) {
+                linkLostMicros.putIfAbsent(node, micros);
+            }
+            markDown(node, Long.MAX_VALUE);
         }
 
         /** Starts a silence at the time when the node was first missed. Adds none if that was after {@code latest}, or if the node is already silent. */

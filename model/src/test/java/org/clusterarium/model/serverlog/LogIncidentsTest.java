@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -227,6 +228,19 @@ class LogIncidentsTest {
 
         assertThat(report.recording().snapshots())
                 .allMatch(poll -> poll.topology().nodes().isEmpty());
+    }
+
+    @Test
+    void aFailedNodeWhoseLogEndsDoesNotAnswerInTheReplay() {
+        NodeId failed = new NodeId(A);
+        assertThat(read(List.of(START, FAIL)).recording().snapshots().getLast().answers(failed))
+                .isFalse();
+        assertThat(read(List.of(START, FAIL + CLEAR))
+                        .recording()
+                        .snapshots()
+                        .getLast()
+                        .answers(failed))
+                .isTrue();
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.clusterarium.model.observe.SentinelReader;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -94,6 +95,11 @@ final class VirtualWatch {
         latest = timeline.snapshotAt(micros);
         views = new OwnViews(latest.views());
         nodes = describeServers();
+        // a node that dies before the first poll of a fork must not vanish
+        if (!latest.topology().has(Capability.BUS)) {
+            nodes.forEach(node -> latest.topology().node(node.id()).ifPresent(replication::recall));
+            sentinels.recall(latest.sentinels());
+        }
     }
 
     /** Delay before a new lab is shown. Large labs are shown after the first poll, because simulating a second of them is slow. */
@@ -252,6 +258,13 @@ final class VirtualWatch {
             this.reader = reader;
             this.identity = identity;
             this.timeline = timeline;
+        }
+
+        /** Takes over the reports of the past that a fork shares with its origin. */
+        void recall(SentinelReports past) {
+            for (SimulatedNode node : nodes.get()) {
+                identity.apply(node).flatMap(past::byKey).ifPresent(report -> latest.put(node, report));
+            }
         }
 
         /** Polls the running Sentinels; the replies arrive as simulated time advances. */

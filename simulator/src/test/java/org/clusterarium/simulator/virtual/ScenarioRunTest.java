@@ -18,6 +18,7 @@ import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.model.watch.Origin;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.SimulationObserver;
+import org.clusterarium.simulator.engine.VirtualClock;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
@@ -141,7 +142,7 @@ class ScenarioRunTest {
         first.inject(new Fault.KillHost("host01"));
         first.runUntil(at -> at.happened(TraceEvent.Promoted.class), 10 * SECOND);
 
-        long since = fork - org.clusterarium.simulator.engine.VirtualClock.START_MICROS;
+        long since = fork - VirtualClock.START_MICROS;
         Scenario slower =
                 first.scenario().fork(since, List.of(new Happening.Configured("cluster-node-timeout", "4000")), true);
         VirtualLab second =
@@ -152,6 +153,23 @@ class ScenarioRunTest {
         assertThat(first.happened(TraceEvent.Promoted.class)).isTrue();
         assertThat(second.happened(TraceEvent.Promoted.class)).isFalse();
         second.runUntil(at -> at.happened(TraceEvent.Promoted.class), 10 * SECOND);
+    }
+
+    @Test
+    void aHostThatDiesBeforeTheFirstPollOfAForkKeepsItsServerAndSentinel() {
+        VirtualLab first = VirtualLab.form(new VirtualLab.Options("first", LabOptions.SENTINELS, 42));
+        first.runFor(SECOND);
+        long fork = first.nowMicros();
+        Scenario same = first.scenario().fork(fork - VirtualClock.START_MICROS, List.of(), false);
+        VirtualLab second =
+                VirtualLab.form(new VirtualLab.Options("second", same, Optional.of(new Origin(first, fork))));
+
+        second.inject(new Fault.KillHost("host01"));
+        second.runFor(12 * SECOND);
+
+        assertThat(second.happened(TraceEvent.Promoted.class)).isTrue();
+        assertThat(second.latest().topology().nodes()).hasSize(3);
+        assertThat(second.latest().sentinels().all()).hasSize(3);
     }
 
     @Test
@@ -171,7 +189,7 @@ class ScenarioRunTest {
         long fork = first.nowMicros();
         Scenario other = first.scenario()
                 .fork(
-                        fork - org.clusterarium.simulator.engine.VirtualClock.START_MICROS,
+                        fork - VirtualClock.START_MICROS,
                         List.of(new Happening.Injected(new Fault.KillHost("host02"))),
                         false);
         VirtualLab.Options options = new VirtualLab.Options("second", other, Optional.of(new Origin(first, fork)));
