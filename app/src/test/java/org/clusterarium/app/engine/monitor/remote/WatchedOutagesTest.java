@@ -556,7 +556,7 @@ class WatchedOutagesTest {
                 RemoteSession session = open(single.server(0))) {
             Await.until("the counts were read several times", () -> polls(session, "INFO commandstats") >= 7);
 
-            assertThat(polls(session, "EVAL")).isBetween(1L, 2L);
+            assertThat(polls(session, "SCRIPT EXISTS")).isBetween(1L, 2L);
         }
     }
 
