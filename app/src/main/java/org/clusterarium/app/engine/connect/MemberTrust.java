@@ -219,14 +219,21 @@ final class MemberTrust {
                     : trust.confirmed(node).thenApply(confirmed -> secret);
         }
 
-        /** @param secret empty for a server that asks for none */
-        void set(NodeAddress node, Optional<NodeSecret> secret) {
+        /**
+         * Returns whether connections must log in again. Without any password they need not, and keep the commands that are on their way.
+         *
+         * @param secret empty for a server that asks for none
+         */
+        boolean set(NodeAddress node, Optional<NodeSecret> secret) {
+            boolean hadSecret = secretFor(node).isPresent();
             own.put(node.hostAndPort(), secret);
+            return hadSecret || secret.isPresent();
         }
 
-        /** Returns whether the server had a login of its own. */
+        /** Goes back to the usual login. Returns whether connections must log in again. */
         boolean forget(NodeAddress node) {
-            return own.remove(node.hostAndPort()) != null;
+            Optional<NodeSecret> before = own.remove(node.hostAndPort());
+            return before != null && (before.isPresent() || secretFor(node).isPresent());
         }
 
         @Override

@@ -123,11 +123,12 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         routes = newRoutes;
     }
 
-    /** {@inheritDoc} Existing connections to the server are reopened. */
+    /** {@inheritDoc} Existing connections to the server are reopened, unless neither login has a password. */
     @Override
     public void logIn(NodeAddress server, Optional<NodeSecret> secret) {
-        logins.set(server, secret);
-        hangUp(server);
+        if (logins.set(server, secret)) {
+            hangUp(server);
+        }
     }
 
     @Override

@@ -48,6 +48,22 @@ class ServerGatewayTest {
         }
     }
 
+    /** The search for Sentinels does this to each seed, while other commands are on their way. */
+    @Test
+    void aLoginThatChangesNothingKeepsTheConnection() {
+        try (RedisProcess server = RedisProcess.start();
+                ServerGateway gateway = gateway(ConnectionMode.LAB, SecretSupplier.NONE)) {
+            NodeReply id = send(gateway, server.address(), "CLIENT", "ID");
+
+            gateway.logIn(server.address(), Optional.empty());
+            gateway.logInAsUsual(server.address());
+
+            assertThat(send(gateway, server.address(), "CLIENT", "ID"))
+                    .isInstanceOf(NodeReply.Int.class)
+                    .isEqualTo(id);
+        }
+    }
+
     @Test
     void anObservingConnectionSendsNothingButItsList() {
         try (RedisProcess server = RedisProcess.start();
