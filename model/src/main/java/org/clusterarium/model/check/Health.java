@@ -46,6 +46,12 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
         }
     }
 
+    /** Whether a master has recently lost keys, and nothing worse is known. "At risk" would then sound as if nothing had happened yet. */
+    public boolean hasLostKeys() {
+        return state == HealthState.AT_RISK
+                && findings.stream().anyMatch(ReplicationFinding.MasterLostKeys.class::isInstance);
+    }
+
     /** Whether the servers belong to a managed service, so that this program cannot tell what follows a failure. */
     public boolean isProvided() {
         return findings.stream().anyMatch(ReplicationFinding.ProviderFailsOver.class::isInstance);

@@ -23,6 +23,10 @@ import org.clusterarium.model.topology.NodeId;
 public record RestartCheck(List<Noted> notes, String version) {
     private static final String SEPARATOR = "; ";
 
+    /** Valkey 8 has raised the default from 1 MB to 10 MB. An upgrade must not stop for that. */
+    private static final Reason NEW_DEFAULT =
+            Reason.of(PlanObstacle.SETTING_DIFFERS, "repl-backlog-size", "10485760", "1048576");
+
     public RestartCheck {
         notes = List.copyOf(notes);
     }
@@ -158,6 +162,8 @@ public record RestartCheck(List<Noted> notes, String version) {
                         setting.getKey(),
                         quoted(setting.getValue()),
                         quoted(expected.getOrDefault(setting.getKey(), ""))))
+                .filter(change ->
+                        !change.equals(NEW_DEFAULT) || before.version().equals(now.version()))
                 .toList();
     }
 

@@ -92,6 +92,7 @@ final class LogReplay {
             case FOLLOWS -> follow(one, Optional.of(new NodeId(remark.subject())));
             case REPLICATES -> applyReplicaGossip(one);
             case TOLD_TO_FOLLOW, CONNECTS -> follow(one, directory.at(remark.subject()));
+            case MASTER_LOST -> member(by).isLinkDown = true;
             case SYNC_BEGINS -> member(by).beginSync(now);
             case SYNCED_FULLY, SYNCED_PARTIALLY -> synchronise(one);
             case EVENT -> events.add(new TraceEvent.SentinelPublished(now, by, remark.subject(), remark.other()));
@@ -164,6 +165,7 @@ final class LogReplay {
 
     private void synchronise(Statement one) {
         Member member = member(one.by());
+        member.isLinkDown = false;
         member.master.ifPresent(master -> events.add(new TraceEvent.Synchronised(
                 one.micros(),
                 member.id,

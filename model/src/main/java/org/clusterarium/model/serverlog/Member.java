@@ -22,6 +22,9 @@ final class Member {
     boolean isSuspected;
     boolean hasFailed;
     boolean isSilent;
+    /** Whether its log says that it has lost its master, and has not synchronized since. */
+    boolean isLinkDown;
+
     /** Whether it reports the cluster state as fail, and so refuses commands. */
     boolean isRefusing;
     /** Whether it stands for a log that belongs to one of the other members, but does not say to which. */
@@ -53,6 +56,7 @@ final class Member {
     /** Makes it a master. It takes over the slots of the former master, if that is known. */
     void promote(Optional<Member> former) {
         isReplica = false;
+        isLinkDown = false;
         master = Optional.empty();
         successor = Optional.empty();
         former.ifPresent(other -> {
@@ -93,7 +97,7 @@ final class Member {
     }
 
     /** Returns the member's status, without metrics: logs contain none. */
-    NodeStatus status() {
+    NodeStatus status(boolean isMasterDown) {
         return new NodeStatus(
                 id,
                 ProcessState.UNKNOWN,
@@ -104,7 +108,7 @@ final class Member {
                 Double.NaN,
                 0,
                 OptionalLong.empty(),
-                !isSilent,
+                !isSilent && !isLinkDown && !isMasterDown,
                 version,
                 false);
     }

@@ -64,16 +64,20 @@ final class SnapshotBuilder {
         List<ClusterNode> nodes =
                 members.stream().map(member -> member.node(hasSlots)).toList();
         SlotSet answering = SlotSet.union(members.stream().map(Member::covered));
+        Map<NodeId, NodeStatus> statuses = statuses(members);
         // logs of Sentinels alone have no members, but still make one snapshot
-        if (!all.isEmpty() && nodes.equals(latest) && answering.equals(covered)) {
+        if (!all.isEmpty()
+                && nodes.equals(latest)
+                && answering.equals(covered)
+                && statuses.equals(all.getLast().nodes())) {
             return;
         }
         latest = nodes;
         covered = answering;
-        Map<NodeId, NodeStatus> statuses = new LinkedHashMap<>();
+
         Map<String, List<NodeId>> hosts = new TreeMap<>();
         for (Member member : members) {
-            statuses.put(member.id, member.status());
+
             hosts.computeIfAbsent(member.address.machine(), none -> new ArrayList<>())
                     .add(member.id);
         }
@@ -91,5 +95,19 @@ final class SnapshotBuilder {
             all.removeLast();
         }
         all.add(snapshot);
+    }
+
+    private static Map<NodeId, NodeStatus> statuses(List<Member> members) {
+        List<NodeId> silent = members.stream()
+                .filter(member -> member.isSilent)
+                .map(member -> member.id)
+                .toList();
+        Map<NodeId, NodeStatus> statuses = new LinkedHashMap<>();
+        for (Member member : members) {
+            statuses.put(
+                    member.id,
+                    member.status(member.master.filter(silent::contains).isPresent()));
+        }
+        return statuses;
     }
 }

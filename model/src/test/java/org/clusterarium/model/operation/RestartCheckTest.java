@@ -93,4 +93,17 @@ class RestartCheckTest {
                 .describedAs("it never saves, so its copy came from its master again")
                 .isEmpty();
     }
+
+    @Test
+    void theLargerDefaultBacklogOfValkeyIsNoDifference() {
+        notes.set(0, new Noted(FIRST, false, "run1", "redis 7.0.15", 2_000, "repl-backlog-size=1048576"));
+        notes.remove(1);
+
+        assertThat(found(now(FIRST, "valkey 8.1.1", "repl-backlog-size", "10485760"), "", false))
+                .isEmpty();
+        assertThat(found(now(FIRST, "valkey 8.1.1", "repl-backlog-size", "16384"), "", false))
+                .containsExactly(PlanObstacle.OTHER_SETTINGS);
+        assertThat(found(now(FIRST, "redis 7.0.15", "repl-backlog-size", "10485760"), "", false))
+                .containsExactly(PlanObstacle.OTHER_SETTINGS);
+    }
 }

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.ClusterNode;
@@ -184,6 +186,24 @@ class LogReadingTest {
         file.add("Dear Sir or Madam,");
         assertThat(file.isForeign()).isTrue();
         assertThatThrownBy(() -> LogReading.read("logs", List.of(file))).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @FieldSource("CLUSTERS")
+    void aReplicaHasNoLinkToItsDeadMaster(String cluster) {
+        List<DeploymentSnapshot> snapshots =
+                LogReading.read("logs", RealLogs.of(cluster)).recording().snapshots();
+
+        assertThat(snapshots.stream().flatMap(then -> links(then, false))).containsOnly(false);
+        assertThat(links(snapshots.getLast(), true)).containsOnly(true);
+    }
+
+    /** For each replica of the masters that answer, or of those that do not, whether its link is up. */
+    private static Stream<Boolean> links(DeploymentSnapshot then, boolean masterAnswers) {
+        return then.topology().masters().stream()
+                .filter(master -> then.answers(master.id()) == masterAnswers)
+                .flatMap(master -> then.topology().replicasOf(master.id()).stream())
+                .map(replica -> then.nodes().get(replica.id()).masterLinkUp());
     }
 
     private static List<StoryStep> story(Recording recording) {

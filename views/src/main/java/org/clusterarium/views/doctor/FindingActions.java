@@ -65,8 +65,8 @@ final class FindingActions {
             case SlotFinding.SlotsOfFailedOwner f when answers(f.owner()) -> failOver(f.owner());
             case SlotFinding.SlotsOfFailedOwner f -> failOverOrGiveUp(f.owner());
             case SlotFinding.SlotsOfLostOwner f -> failOverOrGiveUp(f.owner());
-            case SlotFinding.MigrationTargetLost f
-            when !answers(f.target()) -> Optional.of(FindingAction.Fix.GIVE_UP_SLOTS);
+            case SlotFinding.MigrationTargetLost f ->
+                Optional.of(answers(f.target()) ? new FindingAction.Repair() : FindingAction.Fix.GIVE_UP_SLOTS);
             case SlotFinding.StrayKeys _, SlotFinding.KeysStranded _, SlotFinding.KeysHidden _ ->
                 Optional.of(FindingAction.Fix.BRING_BACK_KEYS);
             case SlotFinding.SlotsWithoutOwner _ when isUnformed() -> openWizard(WizardKind.CREATE, Optional.empty());

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.MembershipFinding;
@@ -51,6 +52,11 @@ public final class HealthWords {
         texts = Messages.of(HealthWords.class, "Doctor", language);
         clock = Quantities.timeOfDay(zone);
         minute = DateTimeFormatter.ofPattern("HH:mm", language).withZone(zone);
+    }
+
+    /** The name of its state, or "Keys lost". */
+    public String name(Health health) {
+        return health.hasLostKeys() ? texts.get("health.keysLost") : name(health.state());
     }
 
     /** The name of a state, such as "At risk". */

@@ -171,11 +171,11 @@ final class ReportWriter {
                 .or(() -> Optional.of(new FindingAction.Repair())
                         .filter(any -> finding.remedy() == Finding.Remedy.FIX
                                 && diagnosis.repair().isEmpty()
-                                && merged.has(Capability.SLOTS)
-                                && !isOperating))
+                                && merged.has(Capability.SLOTS)))
                 .filter(isPossible)
                 // the operation may still bring these keys back
-                .filter(one -> !isOperating || !one.equals(FindingAction.Fix.GIVE_UP_SLOTS));
+                .filter(one -> !isOperating || !one.equals(FindingAction.Fix.GIVE_UP_SLOTS))
+                .filter(one -> !isOperating || !(one instanceof FindingAction.Repair));
         // nothing needs to be given up unless the usual repair waits for a silent master
         boolean keepsAllKeys = hasRepairPlan
                 && action.equals(Optional.of(FindingAction.Fix.GIVE_UP_SLOTS))

@@ -15,6 +15,7 @@ import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.doctor.HealthMark;
 
 /**
  * One deployment in the list of all, or one of several masters of the same Sentinels.
@@ -34,6 +35,7 @@ public record FleetRow(
         long historyReadMicros) {
     /** The worst first; those that are not connected last. Of equal ones those labelled PROD come first. */
     static final Comparator<FleetRow> WORST_FIRST = Comparator.comparingInt(FleetRow::rank)
+            .thenComparing(row -> !row.hasLostKeys())
             .thenComparing(FleetRow::label, Comparator.reverseOrder())
             .thenComparing(FleetRow::name);
 
@@ -127,6 +129,15 @@ public record FleetRow(
     /** The health state; empty while it is not known. */
     public Optional<HealthState> state() {
         return status.map(DeploymentStatus::state);
+    }
+
+    boolean hasLostKeys() {
+        return status.filter(known -> known.verdict().health().hasLostKeys()).isPresent();
+    }
+
+    /** Shape and colour of its state; empty while that is not known. */
+    Optional<HealthMark> mark() {
+        return hasLostKeys() ? Optional.of(HealthMark.OUTAGE) : state().map(HealthMark::of);
     }
 
     /** Whether a server replies but refuses the login. */

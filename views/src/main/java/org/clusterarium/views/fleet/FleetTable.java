@@ -145,7 +145,7 @@ final class FleetTable extends TableView<FleetRow> {
     }
 
     private Node state(FleetRow row) {
-        HealthMark mark = row.state().map(HealthMark::of).orElse(null);
+        HealthMark mark = row.mark().orElse(null);
         FontIcon icon = mark == null ? new FontIcon("mdi2l-lan-disconnect") : mark.icon();
         Label name = Parts.label(words.state(row), "fleet-state");
         if (mark != null) {

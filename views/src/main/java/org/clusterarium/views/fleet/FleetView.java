@@ -179,12 +179,7 @@ public final class FleetView extends VBox {
         Parts.show(rest, !rest.getText().isEmpty());
         toIncidents.setText(words.text("incidents.button", incidents.show(chosen)));
         sign.getChildren()
-                .setAll(shown.stream()
-                        .flatMap(row -> row.state().stream())
-                        .findFirst()
-                        .map(HealthMark::of)
-                        .map(FleetView::icon)
-                        .stream()
+                .setAll(shown.stream().flatMap(row -> row.mark().stream()).findFirst().map(FleetView::icon).stream()
                         .toList());
         update(shown);
     }

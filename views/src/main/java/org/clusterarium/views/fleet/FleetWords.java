@@ -124,6 +124,9 @@ final class FleetWords {
         if (state == HealthState.UNKNOWN && row.needsPassword()) {
             return "password";
         }
+        if (row.hasLostKeys()) {
+            return "lost";
+        }
         // one silent node can make the state unknown, although the deployment answers
         boolean answers = figures(row).filter(figures -> figures.nodesUp() > 0).isPresent();
         return state == HealthState.UNKNOWN && answers
@@ -136,12 +139,16 @@ final class FleetWords {
         if (row.isRecording()) {
             return texts.get("recording");
         }
-        return row.state().map(health::name).orElseGet(() -> texts.get(row.isWatched() ? "connecting" : "closed"));
+        return row.status()
+                .map(status -> health.name(status.verdict().health()))
+                .orElseGet(() -> texts.get(row.isWatched() ? "connecting" : "closed"));
     }
 
     /** Returns since when the deployment has been in its state, as far as observed. */
     String since(FleetRow row) {
         return row.status()
+                // the risk may have begun long before the loss
+                .filter(any -> !row.hasLostKeys())
                 .map(status -> texts.get(
                         status.mayBeOlder() && status.state() != HealthState.HEALTHY ? "sinceOrEarlier" : "since",
                         time(status.sinceMicros(), status.snapshot().timeMicros())))

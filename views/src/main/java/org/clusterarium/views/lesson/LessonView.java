@@ -208,6 +208,9 @@ public final class LessonView extends VBox {
         for (int i = 0; i < choices.size(); i++) {
             box.getChildren().add(answer(choices.get(i), i));
         }
+        if (viewModel.current().experiment().isEmpty() && !viewModel.isRevealed()) {
+            box.getChildren().add(button("reveal", viewModel::reveal));
+        }
         return box;
     }
 
@@ -232,7 +235,7 @@ public final class LessonView extends VBox {
 
     /** A field for the number of votes, so that a teacher can count the hands of sixty pupils and type the total. */
     private TextField count(Choice choice, int index) {
-        int votes = viewModel.votes(choice);
+        int votes = viewModel.votes().of(choice);
         TextField count = new TextField(votes == 0 ? "" : Integer.toString(votes));
         count.setId("lesson-count-" + index);
         count.getStyleClass().add("lesson-count");
@@ -243,7 +246,8 @@ public final class LessonView extends VBox {
         count.setAccessibleText(texts.get("vote.count"));
         Hint.explain(count, texts.get("vote.count"));
         count.textProperty()
-                .subscribe((before, typed) -> viewModel.count(choice, typed.isEmpty() ? 0 : Integer.parseInt(typed)));
+                .subscribe((before, typed) ->
+                        viewModel.votes().set(choice, typed.isEmpty() ? 0 : Integer.parseInt(typed)));
         count.setOnAction(event -> {
             requestFocus();
             show();

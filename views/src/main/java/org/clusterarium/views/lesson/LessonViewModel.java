@@ -51,7 +51,7 @@ public final class LessonViewModel {
     private final IntegerProperty revision = new SimpleIntegerProperty();
 
     private final IntegerProperty waited = new SimpleIntegerProperty();
-    private final Map<Choice, Integer> votes = new IdentityHashMap<>();
+    private final Votes votes = new Votes();
     private final Map<Experiment, ExperimentDriver> runs = new IdentityHashMap<>();
     private Optional<Deployment> lab = Optional.empty();
     private IntPredicate scroll = direction -> false;
@@ -144,10 +144,7 @@ public final class LessonViewModel {
     }
 
     private void carryOver(Page from, Page to) {
-        List<Choice> choices = to.choices();
-        for (int i = 0; i < choices.size(); i++) {
-            votes.put(choices.get(i), votes(from.choices().get(i)));
-        }
+        votes.copy(from.choices(), to.choices());
         from.experiment().map(runs::get).ifPresent(run -> to.experiment().ifPresent(same -> runs.put(same, run)));
     }
 
@@ -256,28 +253,29 @@ public final class LessonViewModel {
         return lab.isPresent();
     }
 
-    /** How many gave this answer. */
-    int votes(Choice choice) {
-        return votes.getOrDefault(choice, 0);
+    /** Changes made here do not rebuild the page, so that a field keeps the focus while the teacher types. */
+    Votes votes() {
+        return votes;
     }
 
     /** @param more votes to add; negative to take some back */
     public void vote(Choice choice, int more) {
-        votes.put(choice, Math.max(0, votes(choice) + more));
+        votes.set(choice, votes.of(choice) + more);
         changed();
     }
 
-    /** Sets the number of votes that the teacher is typing. The page is not rebuilt, so that the field keeps the focus. */
-    void count(Choice choice, int all) {
-        votes.put(choice, all);
+    /** Shows the right answer of a question without an experiment. */
+    void reveal() {
+        votes.reveal(current().choices());
+        changed();
     }
 
-    /** Whether the right answer may be shown: after the experiment, or after the first answer where there is none. */
+    /** Whether the right answer may be shown: after the experiment, or on request where there is none. */
     boolean isRevealed() {
         Optional<Experiment> experiment = current().experiment();
         return experiment.isPresent()
                 ? run(experiment.get()).filter(this::isOver).isPresent()
-                : current().choices().stream().anyMatch(choice -> votes(choice) > 0);
+                : votes.isRevealed(current().choices());
     }
 
     /** Whether a question is open, so that nothing may reveal its answer yet. */
@@ -421,7 +419,7 @@ public final class LessonViewModel {
     }
 
     /**
-     * The next step of a presentation: the rest of a long page, its experiment, then the next page, and after the last page the next lesson. It never skips an
+     * The next step of a presentation: the rest of a long page, its experiment or answer, then the next page, and after the last page the next lesson. It never skips an
      * experiment: while one runs, or waits for its lab, it only scrolls.
      */
     public void goForward() {
@@ -433,8 +431,8 @@ public final class LessonViewModel {
         Optional<Lesson> following = lesson.get()
                 .filter(given -> page.get() == given.pages().size() - 1)
                 .flatMap(LessonCatalog::after);
-        pendingExperiment()
-                .ifPresentOrElse(this::begin, () -> following.ifPresentOrElse(this::open, () -> turnPage(1)));
+        Runnable leavePage = () -> following.ifPresentOrElse(this::open, () -> turnPage(1));
+        pendingExperiment().ifPresentOrElse(this::begin, isAsking() ? this::reveal : leavePage);
     }
 
     private Optional<Experiment> pendingExperiment() {

@@ -266,7 +266,8 @@ final class RunningView extends VBox {
         List<OperationStep> unrestored = hasEnded ? state.unrestoredPriorities() : List.of();
         String contentKey =
                 host + "" + unrestored + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
-                        + interrupted + awaited + problem + keysLeft + isDone
+                        + interrupted + awaited + problem + keysLeft
+                        + model.areKeysUncounted().getValue() + isDone
                         + (isDone ? state.operation().id() : "");
         if (contentKey.equals(notes.getUserData())) {
             return;
@@ -306,6 +307,9 @@ final class RunningView extends VBox {
                 .collect(Collectors.toMap(Reason::what, doubt -> doubt, (first, later) -> first, LinkedHashMap::new))
                 .values()
                 .forEach(doubt -> all.add(warning(words.get("running.unverified", words.reason(doubt)))));
+        if (model.areKeysUncounted().getValue()) {
+            all.add(warning(words.get("running.uncounted")));
+        }
         state.unsaved().forEach(unsaved -> all.add(warning(words.get("running.unsaved", words.reason(unsaved)))));
         if (state.unverifiedReasons().isEmpty()) {
             // use green only if the change was also saved; otherwise a restart brings the old value back

@@ -19,7 +19,6 @@ import javafx.scene.text.Text;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
-import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.PastFindings;
 import org.clusterarium.views.chaos.MomentView;
@@ -111,9 +110,7 @@ final class HealthBannerView extends HBox {
                         && verdict.filter(HealthBannerView::isRefusing).isEmpty());
         verdict.ifPresent(known -> {
             HealthState now = known.health().state();
-            // "At risk" would sound as if nothing had happened yet
-            boolean hasLostKeys = now == HealthState.AT_RISK
-                    && known.health().findings().stream().anyMatch(ReplicationFinding.MasterLostKeys.class::isInstance);
+            boolean hasLostKeys = known.health().hasLostKeys();
 
             String since = moment.deployment()
                     .get()
@@ -122,7 +119,7 @@ final class HealthBannerView extends HBox {
                     .filter(any -> known.silentSince().orElse(0) == 0)
                     .map(shown -> fleet.since(shown, now, messages.locale()))
                     .orElse("");
-            String name = hasLostKeys ? messages.get("health.keysLost") : (words.name(now) + " " + since).strip();
+            String name = hasLostKeys ? words.name(known.health()) : (words.name(now) + " " + since).strip();
             String reason = words.reason(
                     known,
                     NodeNames.of(moment.snapshot().get()),

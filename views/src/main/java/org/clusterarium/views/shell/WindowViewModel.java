@@ -136,12 +136,13 @@ public final class WindowViewModel {
         maximized.set(settings.isMaximized());
         size = new WindowSize(settings);
         // a lesson takes the place of the column
-        lesson.isBeside().subscribe(isBeside -> {
-            navigation.column().set(!isBeside);
-            if (isBeside) {
-                navigation.tab().set(Place.LIVE);
-            }
-        });
+        lesson.isBeside().subscribe(isBeside -> navigation.column().set(!isBeside));
+        List.of(lesson.isBeside(), moment.deployment())
+                .forEach(value -> value.subscribe((before, after) -> {
+                    if (lesson.isBeside().get()) {
+                        navigation.tab().set(Place.LIVE);
+                    }
+                }));
         List.of(theme, language, reduceMotion, zoomPercent, maximized)
                 .forEach(choice -> choice.subscribe(
                         (before, after) -> onSettingsChanged.get().run()));

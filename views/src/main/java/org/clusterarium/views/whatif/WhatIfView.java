@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import javafx.beans.binding.BooleanExpression;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -131,8 +132,13 @@ public final class WhatIfView extends VBox {
             toggle.setTooltip(new Tooltip(texts.get("host.help", host.name())));
             toggle.setOnAction(event -> viewModel.toggleHost(host.name()));
             DamageLabel mark = new DamageLabel(texts);
-            mark.visibleProperty().bind(viewModel.showsHostDamage());
-            mark.managedProperty().bind(mark.visibleProperty());
+            // the damage of a whole host would read as the answer for one of its nodes
+            mark.visibleProperty()
+                    .bind(viewModel
+                            .showsHostDamage()
+                            .and(BooleanExpression.booleanExpression(
+                                    viewModel.choices().map(WhatIfView::hasNoChosenNode))));
+            mark.managedProperty().bind(viewModel.showsHostDamage());
             FlowPane nodes = new FlowPane();
             nodes.getStyleClass().add("whatif-nodes");
             for (NodeChoice node : host.nodes()) {
@@ -147,6 +153,10 @@ public final class WhatIfView extends VBox {
             rows.add(row);
         }
         hosts.getChildren().setAll(rows);
+    }
+
+    private static boolean hasNoChosenNode(List<HostChoice> choices) {
+        return choices.stream().flatMap(host -> host.nodes().stream()).noneMatch(NodeChoice::isChosen);
     }
 
     private ToggleButton chip(NodeChoice node) {

@@ -12,11 +12,13 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -80,5 +82,13 @@ class ReportWriterTest {
 
         assertThat(cards).hasSize(2);
         assertThat(cards.getFirst().help()).contains("[slot-<-id]");
+    }
+
+    @Test
+    void aBrokenMoveCanBeRepairedOnceItsTargetAnswers() {
+        assertThat(cards(new SlotFinding.MigrationTargetLost(MASTER, REPLICA, SlotSet.ALL))
+                        .getFirst()
+                        .action())
+                .contains(new FindingAction.Repair());
     }
 }

@@ -14,8 +14,10 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import javafx.scene.control.Hyperlink;
 import javafx.stage.Stage;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.Connections;
@@ -46,12 +48,16 @@ class FleetViewModelTest {
     private final FleetViewModel fleet = new FleetViewModel(open, Optional::empty);
     private final FleetWords words = new FleetWords(Locale.ENGLISH, ZoneOffset.UTC);
 
-    private static DeploymentStatus status(Deployment of, HealthState state, List<Incident> recorded) {
+    private static DeploymentStatus status(
+            Deployment of, HealthState state, List<Incident> recorded, Finding... findings) {
         DeploymentSnapshot now = of.timeline().snapshotAt(of.nowMicros());
         return new DeploymentStatus(
                 of.name(),
                 new HealthVerdict(
-                        new Health(state, List.of(), List.of()), AlarmSuppression.NONE, false, OptionalLong.empty()),
+                        new Health(state, List.of(findings), List.of()),
+                        AlarmSuppression.NONE,
+                        false,
+                        OptionalLong.empty()),
                 now.timeMicros(),
                 now,
                 Figures.of(now, Optional.empty()),
@@ -286,5 +292,20 @@ class FleetViewModelTest {
                 0);
         assertThat(words.state(row)).isEqualTo("Recording");
         assertThat(words.headline(List.of(row))).doesNotContain("Connecting");
+    }
+
+    @Test
+    void lostKeysComeBeforeOtherRisksAndAreNamed() {
+        Finding loss = new ReplicationFinding.MasterLostKeys(SampleDeployment.HOST02_6381, 0, 900, false);
+        fleet.fleet()
+                .set(() -> List.of(
+                        status(shop, HealthState.AT_RISK, List.of()),
+                        status(lab, HealthState.AT_RISK, List.of(), loss)));
+        fleet.refresh();
+
+        List<FleetRow> rows = fleet.rows().get();
+        assertThat(rows).extracting(words::state).containsExactly("Keys lost", "At risk");
+        assertThat(words.headline(rows)).isEqualTo(lab.name() + " has lost keys.");
+        assertThat(words.otherStates(rows)).isEqualTo("1 is at risk");
     }
 }

@@ -34,9 +34,10 @@ class LessonRenderTest {
             FxStage.onFx(answer::fire);
             FxStage.onFx(((Button) view.lookup("#lesson-answer-1"))::fire);
             FxStage.settle(stage, () -> lesson.pulse(16_667));
-            assertThat(lesson.votes(((Lesson.Question) lesson.current().blocks().get(1))
-                            .choices()
-                            .get(1)))
+            assertThat(lesson.votes()
+                            .of(((Lesson.Question) lesson.current().blocks().get(1))
+                                    .choices()
+                                    .get(1)))
                     .isEqualTo(2);
         }
         assertThat(view.lookupAll(".accent"))

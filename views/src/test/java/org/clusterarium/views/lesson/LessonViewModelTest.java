@@ -106,7 +106,7 @@ class LessonViewModelTest {
         lesson.vote(choices().getFirst(), 1);
         lesson.vote(choices().getFirst(), 1);
         lesson.vote(choices().getFirst(), -1);
-        assertThat(lesson.votes(choices().getFirst())).isEqualTo(1);
+        assertThat(lesson.votes().of(choices().getFirst())).isEqualTo(1);
 
         Experiment experiment = lesson.current().experiment().orElseThrow();
         lesson.begin(experiment);
@@ -134,7 +134,7 @@ class LessonViewModelTest {
         assertThat(lesson.isAsking()).isTrue();
         lesson.vote(2);
         lesson.vote(9);
-        assertThat(choices().stream().map(lesson::votes)).containsExactly(0, 1, 0);
+        assertThat(choices().stream().map(lesson.votes()::of)).containsExactly(0, 1, 0);
 
         lesson.goForward();
         lesson.pulse(1_000_000);
@@ -209,7 +209,7 @@ class LessonViewModelTest {
         lesson.setLanguage(Locale.SIMPLIFIED_CHINESE);
 
         assertThat(lesson.lesson().get()).contains(LessonCatalog.lesson("a-host-dies", Locale.SIMPLIFIED_CHINESE));
-        assertThat(choices().stream().map(lesson::votes)).containsExactly(0, 1, 0);
+        assertThat(choices().stream().map(lesson.votes()::of)).containsExactly(0, 1, 0);
         assertThat(lesson.run(lesson.current().experiment().orElseThrow())).isPresent();
     }
 
@@ -255,7 +255,21 @@ class LessonViewModelTest {
         lesson.open(LessonReader.read(text + "old"));
         lesson.vote(1);
         lesson.revise(LessonReader.read(text + "new"));
-        assertThat(lesson.votes(lesson.current().choices().getFirst())).isEqualTo(1);
+        assertThat(lesson.votes().of(lesson.current().choices().getFirst())).isEqualTo(1);
+    }
+
+    @Test
+    void withoutAnExperimentTheWholeClassVotesBeforeTheAnswerAppears() {
+        lesson.open(LessonReader.read("# Title\n## First\n[(X)] yes\n[( )] no\n## Second\nwhy"));
+        lesson.vote(1);
+        assertThat(lesson.isRevealed()).isFalse();
+
+        lesson.goForward();
+        assertThat(lesson.isRevealed()).isTrue();
+        assertThat(lesson.page().get()).isZero();
+
+        lesson.goForward();
+        assertThat(lesson.page().get()).isEqualTo(1);
     }
 
     @Test

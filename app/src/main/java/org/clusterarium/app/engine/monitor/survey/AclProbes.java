@@ -93,13 +93,28 @@ public final class AclProbes {
                 .collect(Collectors.toSet());
     }
 
-    /** Whether a reply to ACL LIST has a client's user with all commands. An operator has then ended the read-only state of a migration by hand. */
-    static boolean hasUnrestrictedUser(NodeReply rules) {
-        return rules.items().stream()
+    /**
+     * Whether a reply to ACL LIST shows that an operator has ended the read-only state of a migration by hand. Each enabled user that has a backup must have its former
+     * commands again, or all of them.
+     */
+    static boolean areRightsRestored(NodeReply rules) {
+        Map<String, String> users = rules.items().stream()
                 .flatMap(line -> line.text().stream())
-                .anyMatch(line -> line.matches(ENABLED)
-                        && line.endsWith(" +@all")
-                        && !MigrationUsers.contains(line.split(" ", 3)[1]));
+                .filter(line -> line.startsWith("user "))
+                .collect(Collectors.toMap(line -> line.split(" ", 3)[1], line -> line, (first, second) -> first));
+        return !users.isEmpty()
+                && users.entrySet().stream()
+                        .filter(user -> user.getValue().matches(ENABLED)
+                                && !user.getValue().endsWith(" +@all"))
+                        .allMatch(user -> commandRules(user.getValue())
+                                .equals(commandRules(
+                                        users.getOrDefault(MigrationUsers.backupOf(user.getKey()), user.getValue()))));
+    }
+
+    private static List<String> commandRules(String user) {
+        return Stream.of(user.split(" ", -1))
+                .filter(rule -> rule.startsWith("+") || rule.startsWith("-"))
+                .toList();
     }
 
     /** The commands that write on this server; empty if it does not list them. */

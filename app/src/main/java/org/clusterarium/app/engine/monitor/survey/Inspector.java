@@ -339,7 +339,7 @@ public final class Inspector {
                     .toList();
             List<NodeReply> logins = queries.ask(node, ReplicaLogin.COMMANDS);
             if (all.stream().anyMatch(user -> MigrationUsers.originalOf(user).isPresent())
-                    && (logins.isEmpty() || !AclProbes.hasUnrestrictedUser(logins.getLast()))) {
+                    && (logins.isEmpty() || !AclProbes.areRightsRestored(logins.getLast()))) {
                 configuration.put(
                         WriteCheck.READ_ONLY_AND_WRITTEN,
                         Boolean.toString(new AclProbes(queries, node).hasDeniedWrites(STILL_WRITTEN)));

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.check.ConfigurationCheck;
+import org.clusterarium.model.check.ReplicaSettingCheck;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
@@ -18,10 +19,15 @@ import org.clusterarium.model.topology.NodeId;
 
 /** Reads the state and settings of a server that a restart must not change by mistake. */
 final class ServerNotes {
+    /** Settings that no check reads, but that operators often change with CONFIG SET. A restart loses them without CONFIG REWRITE. */
+    private static final List<String> OFTEN_TUNED =
+            List.of("maxclients", "appendfsync", "notify-keyspace-events", "repl-timeout", "timeout");
+
     /** INFO, and one CONFIG GET per setting: servers before 7.0 accept only one parameter at a time. */
     static final List<NodeCommand> QUESTIONS = Stream.concat(
                     Stream.of(NodeCommand.of("INFO")),
-                    Stream.concat(ConfigurationCheck.polledParameters().stream(), Stream.of("io-threads", "maxclients"))
+                    Stream.of(ConfigurationCheck.polledParameters(), ReplicaSettingCheck.PARAMETERS, OFTEN_TUNED)
+                            .flatMap(List::stream)
                             .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter)))
             .toList();
 

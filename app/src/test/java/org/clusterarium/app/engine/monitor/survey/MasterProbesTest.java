@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -14,6 +15,8 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MasterProbesTest {
     private static boolean isPaused(String flags, String command) {
@@ -72,15 +75,24 @@ class MasterProbesTest {
                 .isFalse();
     }
 
-    @Test
-    void onlyAUserOfClientsEndsTheReadOnlyStateOfAMigration() {
-        NodeReply writer = NodeReply.Text.of("user clusterarium-migration on #0a ~* +@all");
-        NodeReply reader = NodeReply.Text.of("user default on nopass ~* +@all -@write");
-        NodeReply restored = NodeReply.Text.of("user default on nopass ~* +@all");
+    @ParameterizedTest
+    @CsvSource({
+        "+@all -@write, -@all +get, false",
+        "+@all, -@all +get, false",
+        "+@all -@write, -@all +get +set, false",
+        "+@all, -@all +get +set, true",
+        "+@all, +@all, true"
+    })
+    void theReadOnlyStateOfAMigrationEndsWhenEveryUserMayWriteAgain(String ofDefault, String ofShop, boolean isOver) {
+        Stream<NodeReply> users = Stream.of(
+                        "user clusterarium-migration on #0a ~* +@all",
+                        "user clusterarium-migration:default off +@all",
+                        "user clusterarium-migration:shop off -@all +get +set",
+                        "user default on nopass ~* " + ofDefault,
+                        "user shop on #0b ~* " + ofShop)
+                .map(NodeReply.Text::of);
 
-        assertThat(AclProbes.hasUnrestrictedUser(new NodeReply.Array(List.of(writer, reader))))
-                .isFalse();
-        assertThat(AclProbes.hasUnrestrictedUser(new NodeReply.Array(List.of(writer, restored))))
-                .isTrue();
+        assertThat(AclProbes.areRightsRestored(new NodeReply.Array(users.toList())))
+                .isEqualTo(isOver);
     }
 }
