@@ -157,11 +157,6 @@ public record ConnectionSettings(
             NOTHING
         }
 
-        /** Encryption with nothing but the defaults. */
-        public static TlsSettings on() {
-            return OFF.enabled(true);
-        }
-
         public TlsSettings enabled(boolean newEnabled) {
             return new TlsSettings(newEnabled, caFile, certificateFile, keyFile, serverName, verification);
         }

@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.NodeAddress;
  *
  * @param pattern of their names, with {@code *}, {@code ?} and {@code [ab]}, as SCAN knows it
  * @param slot only its keys; empty for the keys of all masters
- * @param maximum number of keys to find
+ * @param most maximum number of keys to find
  * @param perSecond maximum requests per second to each master; each scans about 1,000 names
  * @param withFacts whether the servers are asked for type, size and expiry of each key that is found
  */

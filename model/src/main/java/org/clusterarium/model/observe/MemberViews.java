@@ -5,15 +5,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
-import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -68,19 +64,6 @@ public final class MemberViews {
                 .filter(owner -> !owner.has(NodeFlag.NOADDR)
                         || cluster.replicasOf(owner.id()).stream().anyMatch(ClusterNode::isUsable))
                 .map(ClusterNode::slots));
-    }
-
-    /** Returns the members' views, facts and current epochs, for a health check. */
-    public static ClusterObservation observation(List<NodeObservation> answers) {
-        Map<NodeId, ServerState> facts = new TreeMap<>();
-        Map<NodeId, Long> epochs = new TreeMap<>();
-        for (NodeObservation answer : answers) {
-            answer.id().ifPresent(id -> {
-                facts.put(id, answer.facts());
-                epochs.put(id, answer.cluster().currentEpoch());
-            });
-        }
-        return new ClusterObservation(of(answers), Map.of(), facts, epochs, Map.of());
     }
 
     /**

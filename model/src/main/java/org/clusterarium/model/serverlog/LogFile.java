@@ -186,11 +186,6 @@ public final class LogFile {
         return lines;
     }
 
-    /** Lines that a server wrote. */
-    public long serverLines() {
-        return serverLines;
-    }
-
     /** Whether the file has neither server log lines nor CLUSTER NODES lines. */
     public boolean isForeign() {
         return serverLines == 0 && nodes.isEmpty();

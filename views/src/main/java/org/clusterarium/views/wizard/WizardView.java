@@ -134,6 +134,7 @@ public final class WizardView extends StackPane {
                                         "loading.counts", counts.nodesDone(), counts.nodes(), counts.questions()))));
         VBox box = Parts.column("wizard-state", Dialogs.progress(texts.get("loading")), words);
         box.setId("wizard-loading");
+        box.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
         return box;
     }
 
