@@ -164,8 +164,10 @@ class SentinelLogsTest {
                 .count();
     }
 
+    /** The master must have answered too: a recording shows no death of a server that it has never heard. */
     private static boolean isWhole(DeploymentSnapshot now) {
-        return now.topology().nodes().stream()
+        return now.topology().masters().stream().allMatch(master -> now.answers(master.id()))
+                && now.topology().nodes().stream()
                                 .filter(ClusterNode::isReplica)
                                 .filter(node -> now.answers(node.id())
                                         && now.nodes().get(node.id()).masterLinkUp())

@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.check.UserLogins;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
@@ -166,14 +170,7 @@ class RunningOperationViewModelTest {
         running.pulse(0);
         assertThat(running.strayKeys().get()).as("no repair").isEmpty();
 
-        port.start(
-                new Plan(
-                        PlanKind.FIX,
-                        DeploymentIdentity.of(now.topology()),
-                        List.of(),
-                        List.of(new PlanStep.DeleteCopies(
-                                HOST02_6381, HOST01_6381, SlotSet.of(new SlotRange(3, 3)), false))),
-                OperationPace.FULL);
+        startRepair();
         running.refresh();
         assertThat(running.strayKeys().get()).as("not over yet").isEmpty();
         port.hold();
@@ -322,5 +319,40 @@ class RunningOperationViewModelTest {
                 (proxy, method, arguments) ->
                         method.getName().equals("clock") ? Optional.of(clock) : method.invoke(sample, arguments))));
         running.refresh();
+    }
+
+    @Test
+    void aRepairThatLeftHiddenKeysSaysSo() {
+        ClusterSurvey seen = SampleOperations.survey(moment.snapshot().get());
+        ServerState hiding = ServerState.UNKNOWN.with(new ServerState.Probes(
+                0,
+                false,
+                Set.of(),
+                0,
+                7,
+                Optional.empty(),
+                ServerState.ConfigAccess.NOT_FORBIDDEN,
+                UserLogins.UNKNOWN));
+        ClusterObservation after = new ClusterObservation(
+                seen.observation().views(), Map.of(), Map.of(HOST02_6381, hiding), Map.of(), Map.of());
+        port.showing(new ClusterSurvey(seen.timeMicros(), after, seen.picture(), SlotHoldings.NONE, seen.troubles()));
+        port.finishSteps(4);
+
+        startRepair();
+        port.finishSteps(1);
+        running.refresh();
+
+        assertThat(running.strayKeys().get()).containsExactly(new SlotFinding.KeysHidden(HOST02_6381, 7));
+    }
+
+    private void startRepair() {
+        port.start(
+                new Plan(
+                        PlanKind.FIX,
+                        DeploymentIdentity.of(moment.snapshot().get().topology()),
+                        List.of(),
+                        List.of(new PlanStep.DeleteCopies(
+                                HOST02_6381, HOST01_6381, SlotSet.of(new SlotRange(3, 3)), false))),
+                OperationPace.FULL);
     }
 }

@@ -154,7 +154,15 @@ class UpgradeTest {
                 question -> "",
                 question -> restart(question, NEW),
                 question -> restart(question, OLD),
-                question -> restart(question, NEW, "--maxmemory", "1mb", "--maxmemory-policy", "allkeys-lru"),
+                question -> restart(
+                        question,
+                        NEW,
+                        "--maxmemory",
+                        "1mb",
+                        "--maxmemory-policy",
+                        "allkeys-lru",
+                        "--repl-backlog-size",
+                        "32kb"),
                 question -> restart(question, NEW),
                 this::restartEmpty,
                 question -> "yes")));
@@ -164,7 +172,8 @@ class UpgradeTest {
         assertThat(asked.get(0)).startsWith("1 of 3: ");
         assertThat(asked.get(1)).contains("was not restarted. It still runs redis 7.0");
         assertThat(asked.get(3)).contains("(redis 7.0", "cannot follow", "Start it with the version of its master");
-        assertThat(asked.get(4)).contains("maxmemory is 1048576, expected 0", "allkeys-lru");
+        assertThat(asked.get(4))
+                .contains("maxmemory is 1048576, expected 0", "allkeys-lru", "repl-backlog-size is 32768");
         assertThat(asked.get(6)).contains("came back without its " + KEYS + " keys");
         assertThat(servers).allMatch(server -> info(server).version().startsWith("redis 8.0"));
         awaitKeys();
