@@ -218,7 +218,9 @@ public final class HealthJudge {
 
     private void recall(List<Finding> findings, DeploymentSnapshot shown, Deployment deployment) {
         Timeline past = deployment.timeline();
-        findings.addAll(remembered.at(shown.timeMicros()));
+        remembered.at(shown.timeMicros()).stream()
+                .filter(finding -> !findings.contains(finding))
+                .forEach(findings::add);
         List<Finding> surveyed = remembered.unpolledRisks(
                 shown.timeMicros(),
                 then -> new HealthJudge()

@@ -1,6 +1,7 @@
 package org.clusterarium.model.health;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,7 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -89,6 +91,7 @@ public final class HealthRules {
                 .forEach(node -> findings.add(new ReplicationFinding.MayRetakeSlots(node))));
         evidence.polled.ifPresent(polled -> addUsersOfLostMasters(findings, evidence, polled));
 
+        evidence.polled.ifPresent(polled -> addUnwatchedOfLab(findings, polled.now()));
         findings.addAll(findingsOfStoredState(evidence));
         findings.addAll(evidence.strayKeys);
         evidence.slowNodes.forEach((node, slowness) -> findings.add(slowNode(node, slowness)));
@@ -175,6 +178,24 @@ public final class HealthRules {
 
     static Finding slowNode(NodeId node, Latencies.Slowness slowness) {
         return new MembershipFinding.SlowNode(node, slowness.micros() / 1_000);
+    }
+
+    /** A lab names all its Sentinels, so no survey has to search for them. A paused simulation gets no survey. */
+    private static void addUnwatchedOfLab(List<Finding> findings, DeploymentSnapshot now) {
+        if (now.topology().has(Capability.BUS) || !now.sentinels().isEmpty()) {
+            return;
+        }
+        Collection<String> names = new LabNames(now.hosts()).all().values();
+        if (!names.isEmpty() && names.stream().noneMatch(LabNames::isOfSentinel)) {
+            now.topology().masters().stream()
+                    .map(ClusterNode::id)
+                    .filter(master -> now.answers(master)
+                            && now.topology().replicasOf(master).stream()
+                                    .anyMatch(replica -> now.answers(replica.id())))
+                    .map(ReplicationFinding.NoAutomaticFailover::new)
+                    .filter(unwatched -> !findings.contains(unwatched))
+                    .forEach(findings::add);
+        }
     }
 
     /** Checks the latest poll if a monitor runs, and else the survey alone. An earlier survey then shows what has made no progress. */

@@ -37,13 +37,11 @@ final class LabNaming {
                     .ifPresent(name -> byHost.computeIfAbsent(process.host(), first -> new LinkedHashMap<>())
                             .put(process.id(), name));
         }
-        if (!topology.has(Capability.BUS)) {
-            before.forEach(host -> keepRemoved(host, around, byHost));
-        }
+        before.forEach(host -> keepRemoved(host, around, byHost));
         return byHost;
     }
 
-    /** Keeps the names of removed servers, because Sentinels and past events still tell of them. A server that has moved has taken its name along. */
+    /** Keeps the names of removed servers, because Sentinels, nodes that were down and past events still tell of them. A server that has moved has taken its name along. */
     private static void keepRemoved(HostStatus before, Surroundings around, Map<Host, Map<NodeId, String>> byHost) {
         for (Host host : around.hosts()) {
             if (host.name().equals(before.host().name())) {

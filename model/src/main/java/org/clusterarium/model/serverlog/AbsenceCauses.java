@@ -12,6 +12,9 @@ final class AbsenceCauses {
     /** A node that is cut off notices it at about the same time as the others, even with a long node timeout. */
     private static final long NOTICE_MICROS = 30 * SECOND;
 
+    /** A Sentinel declares a demoted master down within 30 s plus its {@code down-after-milliseconds}, which is seldom above a minute. */
+    private static final long DEMOTION_MICROS = 120 * SECOND;
+
     private final Entries entries;
     private final Absence absence;
     private final Identity server;
@@ -84,8 +87,22 @@ final class AbsenceCauses {
                         .anyMatch(entry -> entry.is(RemarkKind.DISK_FULL));
     }
 
+    /** The REPLICAOF that a server still obeyed when a Sentinel declared it down as a master. */
+    private Optional<Entry> demotion(Entry report) {
+        return entries.of(server, report.micros() - DEMOTION_MICROS, report.micros())
+                .filter(entry -> entry.is(RemarkKind.TOLD_TO_FOLLOW, RemarkKind.TOLD_TO_LEAD, RemarkKind.STARTING))
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.is(RemarkKind.TOLD_TO_FOLLOW)
+                        && report.is(RemarkKind.EVENT)
+                        && report.remark().other().startsWith("master "));
+    }
+
     private Claim ofSilence(Entry report) {
-        if (!entries.hasLineBefore(server, report.micros())) {
+        Optional<Entry> demotion = demotion(report);
+        if (demotion.isPresent()) {
+            absence.evidence.add(demotion.get());
+            return Claim.of(Kind.DEMOTED, server, demotion.get().remark().subject());
+        } else if (!entries.hasLineBefore(server, report.micros())) {
             return Claim.of(Kind.UNKNOWN, server);
         } else if (isCutOff(report)) {
             return Claim.of(Kind.CUT_OFF, server);

@@ -62,6 +62,8 @@ public record Claim(Kind kind, String server, String other, long number) {
         HUNG,
         CUT_OFF,
         HUNG_OR_CUT_OFF,
+        /** The master was told to follow {@code other}. Sentinels count a master that stays a replica as down. */
+        DEMOTED,
         RESTARTED_EMPTY,
         REQUESTED,
         FORCED,

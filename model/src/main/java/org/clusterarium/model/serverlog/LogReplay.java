@@ -93,10 +93,18 @@ final class LogReplay {
             case REPLICATES -> applyReplicaGossip(one);
             case TOLD_TO_FOLLOW, CONNECTS -> follow(one, directory.at(remark.subject()));
             case MASTER_LOST -> member(by).isLinkDown = true;
+            case READY -> applyStart(one);
             case SYNC_BEGINS -> member(by).beginSync(now);
             case SYNCED_FULLY, SYNCED_PARTIALLY -> synchronise(one);
             case EVENT -> events.add(new TraceEvent.SentinelPublished(now, by, remark.subject(), remark.other()));
             default -> {}
+        }
+    }
+
+    /** Outside a cluster, a server starts in the role of its file, even if it was replaced. A cluster node logs as a master at first in any case. */
+    private void applyStart(Statement one) {
+        if (one.remark().role() == 'M' && !snapshotBuilder.isOfCluster()) {
+            member(one.by()).promote(Optional.empty());
         }
     }
 

@@ -35,6 +35,10 @@ final class SnapshotBuilder {
         this.shape = shape;
     }
 
+    boolean isOfCluster() {
+        return shape.has(Capability.BUS);
+    }
+
     List<DeploymentSnapshot> all() {
         return all;
     }

@@ -170,6 +170,22 @@ class LogIncidentsTest {
                 of("NAME_UNUSABLE UNRESOLVED", "1 X # Failed to resolve hostname 'redis-0.redis'"));
     }
 
+    @Test
+    void aMasterThatGotReplicaofHasNotHung() {
+        LogReport report = read(List.of(
+                "0 M * Running mode=standalone, port=6379.\n0 M * Ready to accept connections\n"
+                        + "60 S * REPLICAOF 10.0.0.2:6380 enabled (user request from 'id=7 laddr=10.0.0.1:6379 cmd=replicaof')\n"
+                        + "99 S * Connecting to MASTER 10.0.0.2:6380",
+                "90 X # +sdown master shop 10.0.0.1 6379\n91 X # +odown master shop 10.0.0.1 6379 #quorum 2/2\n"
+                        + "93 X # +switch-master shop 10.0.0.1 6379 10.0.0.3 6381"));
+
+        assertThat(outcomes(report)
+                        .flatMap(outcome -> outcome.causes().stream())
+                        .map(Claim::kind))
+                .contains(Claim.Kind.DEMOTED)
+                .doesNotContain(Claim.Kind.HUNG_OR_CUT_OFF);
+    }
+
     private static Arguments of(String expected, String... logs) {
         return Arguments.of(expected, List.of(logs));
     }

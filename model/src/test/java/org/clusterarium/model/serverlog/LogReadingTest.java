@@ -150,6 +150,16 @@ class LogReadingTest {
     }
 
     @Test
+    void aReplacedMasterReturnsAsAMasterUntilSentinelsDemoteIt() {
+        Stream<Long> masters = LogReading.read("logs", RealLogs.of(SENTINELS)).recording().snapshots().stream()
+                .map(then -> then.topology().masters().stream()
+                        .filter(master -> then.answers(master.id()))
+                        .count());
+
+        assertThat(masters).containsSubsequence(1L, 0L, 1L, 2L, 1L);
+    }
+
+    @Test
     void aMasterThatNeverReturnsIsSilentSinceItsReplicasLostIt() {
         List<LogFile> others = RealLogs.of(SENTINELS).stream()
                 .filter(file -> !file.name().startsWith("27080"))

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
@@ -219,7 +220,7 @@ final class FleetWords {
                 .filter(state -> state == HealthState.OUTAGE && !row.isPart())
                 .flatMap(outage -> row.deployment())
                 .map(shown -> moments.write(shown.timeline(), shown.nowMicros()).whole())
-                .filter(sentence -> !sentence.equals(problem(row)))
+                .map(sentence -> sentence.replaceFirst("^" + Pattern.quote(problem(row)) + "($|\\.$|\\. |。)", ""))
                 .orElse("");
     }
 

@@ -98,7 +98,8 @@ public final class HistoryViewModel {
         forecast.set(Optional.empty());
         problem.set(Optional.empty());
         chosenIncident.set(Optional.empty());
-        if (!isSpanChosen && choice.get().span().isPresent()) {
+        // a zoom into one deployment often shows nothing of another
+        if (!isSpanChosen || choice.get().span().isEmpty()) {
             choice.set(new Choice(
                     Optional.of(Span.DAY), choice.get().period(), choice.get().metric()));
         }

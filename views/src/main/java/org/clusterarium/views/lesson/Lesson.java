@@ -72,6 +72,17 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
 
     /** @param markdown a paragraph, a list, or something to type */
     public record Prose(Node markdown) implements Block {
+        /** Compares the content, because the nodes of Markdown are only equal to themselves. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Prose prose && html().equals(prose.html());
+        }
+
+        @Override
+        public int hashCode() {
+            return html().hashCode();
+        }
+
         /** The prose as HTML. It is safe to embed: it has no scripts, and loads nothing. */
         public String html() {
             return ProseHtml.of(markdown);

@@ -208,8 +208,8 @@ public final class LessonView extends VBox {
         for (int i = 0; i < choices.size(); i++) {
             box.getChildren().add(answer(choices.get(i), i));
         }
-        if (viewModel.current().experiment().isEmpty() && !viewModel.isRevealed()) {
-            box.getChildren().add(button("reveal", viewModel::reveal));
+        if (viewModel.current().experiment().isEmpty() && !viewModel.votes().isRevealed(choices)) {
+            box.getChildren().add(button("reveal", () -> viewModel.reveal(choices)));
         }
         return box;
     }
@@ -224,7 +224,7 @@ public final class LessonView extends VBox {
         HBox.setHgrow(vote, Priority.ALWAYS);
         Hint.explain(vote, texts.get("vote.help"));
         vote.setOnAction(event -> viewModel.vote(choice, 1));
-        if (viewModel.isRevealed()) {
+        if (viewModel.isRevealed() || viewModel.votes().isRevealed(List.of(choice))) {
             Pill.setTone(vote, choice.isRight() ? Tone.OK : Tone.MUTED);
             vote.setGraphic(new FontIcon(choice.isRight() ? "mdi2c-check-bold" : "mdi2c-close"));
         }

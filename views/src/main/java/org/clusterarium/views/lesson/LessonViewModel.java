@@ -61,6 +61,8 @@ public final class LessonViewModel {
     private boolean isStarting;
     private boolean wasRunning;
     private long untilRefreshMicros;
+    /** The end of the last experiment before the lesson was revised. Its faults are no moves of a challenge, even if it is gone. */
+    private long revisedEndMicros;
 
     /** @param labs where labs are started, empty while none can be */
     public LessonViewModel(MomentViewModel moment, ObservableValue<Optional<Labs>> labs, Executor windowThread) {
@@ -157,6 +159,7 @@ public final class LessonViewModel {
     private void show(Lesson next, int at) {
         problem.set("");
         attempt = Optional.empty();
+        revisedEndMicros = lastEndMicros();
         runs.keySet().removeIf(experiment -> !next.has(experiment));
         page.set(0);
         lesson.set(Optional.of(next));
@@ -218,6 +221,7 @@ public final class LessonViewModel {
     }
 
     private void endLab() {
+        revisedEndMicros = 0;
         isStarting = false;
         attempt = Optional.empty();
         lab.ifPresent(own -> labs.getValue().ifPresent(port -> port.end(own)));
@@ -265,8 +269,8 @@ public final class LessonViewModel {
     }
 
     /** Shows the right answer of a question without an experiment. */
-    void reveal() {
-        votes.reveal(current().choices());
+    void reveal(List<Choice> question) {
+        votes.reveal(question);
         changed();
     }
 
@@ -306,14 +310,17 @@ public final class LessonViewModel {
     /** The attempt at the challenge of the page. It begins when the lab is there, and the experiment of the page is over. */
     public Optional<ChallengeViewModel> attempt() {
         if (attempt.isEmpty() && lesson.get().isPresent() && pendingExperiment().isEmpty() && !isRunning()) {
-            long since = runs.values().stream()
-                    .flatMapToLong(driver -> driver.run().endMicros().stream())
-                    .max()
-                    .orElse(0);
+            long since = lastEndMicros();
             attempt = lab.flatMap(
                     own -> current().challenge().map(goal -> new ChallengeViewModel(goal, own, since, this::changed)));
         }
         return attempt;
+    }
+
+    private long lastEndMicros() {
+        return runs.values().stream()
+                .flatMapToLong(driver -> driver.run().endMicros().stream())
+                .reduce(revisedEndMicros, Math::max);
     }
 
     /** Lets the simulator judge the attempt. */
@@ -432,7 +439,9 @@ public final class LessonViewModel {
                 .filter(given -> page.get() == given.pages().size() - 1)
                 .flatMap(LessonCatalog::after);
         Runnable leavePage = () -> following.ifPresentOrElse(this::open, () -> turnPage(1));
-        pendingExperiment().ifPresentOrElse(this::begin, isAsking() ? this::reveal : leavePage);
+        pendingExperiment()
+                .ifPresentOrElse(
+                        this::begin, isAsking() ? () -> reveal(current().choices()) : leavePage);
     }
 
     private Optional<Experiment> pendingExperiment() {

@@ -56,7 +56,7 @@ final class ProseView extends VBox {
     }
 
     private void addItems(Node list, boolean numbered) {
-        int number = 1;
+        int number = list instanceof OrderedList ordered ? ordered.getMarkerStartNumber() : 1;
         for (Node item = list.getFirstChild(); item != null; item = item.getNext()) {
             Label mark = new Label(numbered ? number++ + "." : "•");
             mark.getStyleClass().add(TEXT);

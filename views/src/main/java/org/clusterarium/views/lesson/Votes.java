@@ -27,16 +27,16 @@ final class Votes {
 
     /** Whether the teacher has asked for the right answer. */
     boolean isRevealed(List<Choice> question) {
-        return question.stream().anyMatch(revealed::contains);
+        return revealed.containsAll(question);
     }
 
     /** Carries the state of a question over to its translation. */
     void copy(List<Choice> from, List<Choice> to) {
         for (int i = 0; i < to.size(); i++) {
             set(to.get(i), of(from.get(i)));
-        }
-        if (isRevealed(from)) {
-            reveal(to);
+            if (revealed.contains(from.get(i))) {
+                revealed.add(to.get(i));
+            }
         }
     }
 

@@ -138,7 +138,8 @@ final class RunningView extends VBox {
         boolean isUncounted = model.areKeysUncounted().getValue();
         boolean isInDoubt = operation.isInDoubt() || isUncounted;
         Tone tone = isInDoubt || hasKeysLeft() ? Tone.WARN : tone(now);
-        String doubt = operation.progress().state().isVerified() && !isUncounted ? "unsaved" : "unverified";
+        String remaining = isUncounted ? "uncounted" : "unsaved";
+        String doubt = operation.progress().state().isVerified() ? remaining : "unverified";
         String usual = hasKeysLeft() ? "keysLeft" : now.name().toLowerCase(Locale.ROOT);
         phase.setText(words.get("phase." + (isInDoubt ? doubt : usual)));
         phase.setTone(tone);
@@ -197,8 +198,9 @@ final class RunningView extends VBox {
     }
 
     private void showButtons(OperationSummary operation) {
-        String contentKey =
-                operation.phase() + operation.progress().state().operation().id() + hasKeysInTheWay(operation);
+        String contentKey = operation.phase()
+                + operation.progress().state().operation().id()
+                + hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY);
         if (contentKey.equals(shownButtons)) {
             return;
         }
@@ -211,7 +213,8 @@ final class RunningView extends VBox {
         Button undo = context.buttonWithHelp("running.undo", "mdi2u-undo-variant", model::stageUndo);
         Button close = context.button("running.close", "", model::dismiss);
         Button end = context.buttonWithHelp("running.end", "", model::end);
-        boolean failsAgain = hasKeysInTheWay(operation)
+        boolean failsAgain = hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY)
+                || hasFailedWith(operation, PlanObstacle.ROLE_CHANGED)
                 || !operation.progress().state().losses().isEmpty();
         (failsAgain ? end : retry).getStyleClass().add("accent");
         boolean canUndo = operation.canBeUndone();
@@ -231,14 +234,17 @@ final class RunningView extends VBox {
 
     /** What helps where another try cannot. */
     private static String wayOut(OperationWords words, OperationSummary operation) {
-        return hasKeysInTheWay(operation) ? words.get("running.failed.keysInTheWay") : "";
+        if (hasFailedWith(operation, PlanObstacle.ROLE_CHANGED)) {
+            return words.get("running.failed.roleChanged");
+        }
+        return hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY) ? words.get("running.failed.keysInTheWay") : "";
     }
 
-    private static boolean hasKeysInTheWay(OperationSummary operation) {
+    private static boolean hasFailedWith(OperationSummary operation, PlanObstacle obstacle) {
         return operation.lines().stream()
                 .flatMap(line -> line.reason().stream())
                 .flatMap(Reason::all)
-                .anyMatch(reason -> reason.what() == PlanObstacle.KEYS_IN_THE_WAY);
+                .anyMatch(reason -> reason.what() == obstacle);
     }
 
     private void showNotes(OperationWords words, OperationSummary operation) {

@@ -189,6 +189,8 @@ final class StagedView extends VBox {
             // only a draft can be planned again; for other plans a survey only renews the preview
             if (plan.draft().isPresent() || !plan.staleness().isBlocking()) {
                 pills.add(context.button("staged.again", "mdi2r-refresh", model.staged()::resurvey));
+            } else {
+                pills.add(Parts.label(words.get("staged.stale.next"), "small"));
             }
         }
         if (isSurveying) {

@@ -125,7 +125,7 @@ public final class ReportAuthor {
                                 "state",
                                 words.exact(state.timeMicros()),
                                 findings.name(health),
-                                findings.meaning(health)));
+                                findings.meaning(facts.health())));
         ShardNumbering shards = ShardNumbering.EMPTY.next(state.topology());
         blocks.add(grid(
                 "node",

@@ -19,8 +19,10 @@ import javafx.scene.text.Text;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.PastFindings;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.views.chaos.MomentView;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
@@ -127,7 +129,7 @@ final class HealthBannerView extends HBox {
             String sentence = Stream.of(lead.getValue(), reason)
                     .filter(text -> !text.isEmpty())
                     .findFirst()
-                    .orElseGet(() -> words.meaning(now));
+                    .orElseGet(() -> meaning(now));
             show(hasLostKeys ? HealthState.OUTAGE : now, name, sentence);
         });
     }
@@ -195,5 +197,13 @@ final class HealthBannerView extends HBox {
         item.setMnemonicParsing(false);
         item.setOnAction(event -> health.updateSuppression(before -> before.withWorkUntil(workUntilMicros)));
         return item;
+    }
+
+    /** Promises no failover where neither a cluster nor Sentinels were seen, as in a replay of logs. */
+    private String meaning(HealthState state) {
+        DeploymentSnapshot shown = moment.snapshot().get();
+        boolean hasFailover =
+                shown.topology().has(Capability.BUS) || !shown.sentinels().isEmpty();
+        return state == HealthState.HEALTHY && !hasFailover ? messages.get("health.serving") : words.meaning(state);
     }
 }

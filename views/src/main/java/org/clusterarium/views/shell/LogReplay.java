@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import javafx.beans.InvalidationListener;
+import javafx.beans.Observable;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.serverlog.LogIncident;
 import org.clusterarium.model.serverlog.LogReport;
@@ -74,6 +76,21 @@ public final class LogReplay {
                         .flatMap(micros -> simulationSource(micros)
                                 .map(copy ->
                                         new Notice.Step(texts.get("logs.simulate"), () -> simulate(copy, micros))))));
+        dismissNoticeOnLeaving();
+    }
+
+    /** Above another deployment, the notice would read as news about that one. */
+    private void dismissNoticeOnLeaving() {
+        Optional<Notice> own = window.notice().get();
+        window.moment().deployment().addListener(new InvalidationListener() {
+            @Override
+            public void invalidated(Observable deployment) {
+                deployment.removeListener(this);
+                if (window.notice().get().equals(own)) {
+                    window.dismissNotice();
+                }
+            }
+        });
     }
 
     /** When the story of the recording begins for an incident. */
@@ -108,6 +125,10 @@ public final class LogReplay {
     private Set<NodeId> failedNodes(long startMicros) {
         Set<NodeId> failed = new TreeSet<>();
         for (TraceEvent event : recording.timeline().events(startMicros, Long.MAX_VALUE)) {
+            if (event instanceof TraceEvent.Promoted) {
+                // later failures belong to other incidents
+                break;
+            }
             switch (event) {
                 case TraceEvent.Failed down when down.failed() -> failed.add(down.subject());
                 case TraceEvent.Answering down when !down.answers() -> failed.add(down.node());

@@ -123,7 +123,7 @@ final class SideColumn extends VBox {
     }
 
     private void foldSteps() {
-        if (isCrowded()) {
+        if (isCrowded() || strip.finished().get() && crowdsFindings()) {
             strip.folded().set(true);
         }
     }

@@ -58,7 +58,9 @@ final class TimeTravel implements HistoryView.Navigation {
 
     @Override
     public void open(Incident incident) {
-        long start = incident.startMicros();
+        // a risk can begin long before the outage that the title names
+        boolean isLate = incident.headlineMicros() - incident.startMicros() > FIRST_SIGN_MICROS;
+        long start = isLate ? incident.headlineMicros() : incident.startMicros();
         jumpTo(start, Math.min(incident.endMicros().orElse(Long.MAX_VALUE), start + Period.HOUR), FIRST_SIGN_MICROS);
     }
 

@@ -11,7 +11,6 @@ import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.Scene;
-import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ComboBoxBase;
@@ -28,6 +27,7 @@ import javafx.stage.Window;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.control.CanvasStack;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.words.Messages;
@@ -271,8 +271,10 @@ public final class WindowView extends StackPane {
         boolean wasClicked = event.getTarget() instanceof ButtonBase && content != null && content.isFocusFromMouse();
         boolean controlUsesSpaceKey = isTyping || isOnButton && !isPresenting && !wasClicked;
         // in a presentation, a click on a message must not take the arrow keys either
-        boolean isOnClickedPicture =
-                isPresenting && event.getTarget() instanceof Canvas && content != null && content.isFocusFromMouse();
+        boolean isOnClickedPicture = isPresenting
+                && event.getTarget() instanceof CanvasStack
+                && content != null
+                && content.isFocusFromMouse();
         boolean steps = (wasClicked || isOnClickedPicture)
                 && (event.getCode() == KeyCode.LEFT || event.getCode() == KeyCode.RIGHT);
         // intercept Ctrl+Enter, because lists, trees and canvases would treat it as a plain Enter
@@ -298,6 +300,10 @@ public final class WindowView extends StackPane {
         // a field with one line, such as that for votes, has no use for the keys of a remote
         boolean isRemote = event.getTarget() instanceof TextField && turnsPage(event);
         boolean plain = !event.isShortcutDown() && !event.getCode().isFunctionKey() && !isRemote;
+        if (isRemote) {
+            // the field would keep Space and the arrows, which control the experiment
+            content.requestFocus();
+        }
         if (event.getCode() == KeyCode.ESCAPE) {
             new EscapeKey(window).press();
             content.requestFocus();

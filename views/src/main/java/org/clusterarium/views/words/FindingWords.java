@@ -223,6 +223,9 @@ public final class FindingWords {
 
     /** What the state means for clients. For a managed service, it promises nothing about failures. */
     public String meaning(Health health) {
+        if (health.hasLostKeys()) {
+            return texts.get("state.lost");
+        }
         return health.state() == HealthState.HEALTHY && health.isProvided()
                 ? texts.get("state.provided")
                 : meaning(health.state());

@@ -251,7 +251,7 @@ class LessonViewModelTest {
 
     @Test
     void votesOutliveAChangeOfAnotherPage() {
-        String text = "# Title\n## First\n[(X)] yes\n[( )] no\n## Second\n";
+        String text = "# Title\n## First\nIs it **so**?\n\n[(X)] yes\n[( )] no\n## Second\n";
         lesson.open(LessonReader.read(text + "old"));
         lesson.vote(1);
         lesson.revise(LessonReader.read(text + "new"));

@@ -241,6 +241,11 @@ final class OperationReport implements OperationListener {
         if (!state.losses().isEmpty()) {
             return "No more keys move. To end the operation, run clusterarium cluster resume HOST:PORT with --leave or --roll-back.";
         }
+        if (state.steps(StepStatus.FAILED).stream()
+                .flatMap(step -> reason(state, step).all())
+                .anyMatch(reason -> reason.what() == PlanObstacle.ROLE_CHANGED)) {
+            return "To end the operation, run clusterarium cluster resume HOST:PORT --leave. Then make a new plan for the rest.";
+        }
         return state.hasChangedNothing()
                 ? "Nothing was changed."
                 : "To continue, run clusterarium cluster resume HOST:PORT; to undo, add --roll-back.";

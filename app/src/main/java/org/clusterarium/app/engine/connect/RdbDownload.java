@@ -43,11 +43,19 @@ public final class RdbDownload {
         // ask for the file only. Servers before 7.0 refuse this and also send the replication stream, which is not read
         socket.ask(NodeCommand.of("REPLCONF", "rdb-only", "1"));
         InfoReply memory = InfoReply.of(socket.ask(NodeCommand.of("INFO", "memory")));
-        if (memory.number("used_memory").orElse(0) >= largeBytes) {
+        if (memory.number("used_memory").orElse(0) >= largeBytes || !savesSnapshots()) {
             socket.ask(NodeCommand.of("REPLCONF", "capa", "eof"));
         }
         socket.write(List.of(NodeCommand.of("SYNC")));
         return receive(sink);
+    }
+
+    /** A server without snapshots would never replace the file of a transfer, and would load its old keys at the next start. False if it does not tell. */
+    private boolean savesSnapshots() throws IOException {
+        return socket.ask(NodeCommand.of("CONFIG", "GET", "save")).items().stream()
+                .skip(1)
+                .flatMap(value -> value.text().stream())
+                .anyMatch(rules -> !rules.isEmpty());
     }
 
     /** Reads the RDB file that follows SYNC or PSYNC. Returns its size in bytes. */

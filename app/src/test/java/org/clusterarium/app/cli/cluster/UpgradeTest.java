@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rolling upgrades of a master with two replicas, by operators who make mistakes. */
 @Tag("slow")
@@ -105,7 +107,7 @@ class UpgradeTest {
         return "";
     }
 
-    private String restartEmpty(String question) {
+    private String restartEmpty(String question, String... options) {
         RedisProcess server = named(question);
         server.kill();
         try {
@@ -113,7 +115,7 @@ class UpgradeTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        server.startAgain(NEW);
+        server.startAgain(NEW, options);
         return "";
     }
 
@@ -146,6 +148,68 @@ class UpgradeTest {
                 question -> restart(question, OLD))));
 
         assertThat(operator.questions().get(1)).contains("do not restart node").doesNotContain("was not restarted");
+    }
+
+    @Test
+    void yesAcceptsOnlyTheDifferenceThatWasShown() {
+        Operator operator = maintain(new ArrayDeque<>(List.of(
+                question -> restart(question, NEW),
+                question -> restart(question, NEW),
+                question -> restartEmpty(question, "--timeout", "600"),
+                question -> "yes",
+                question -> "yes")));
+
+        assertThat(operator.questions()).hasSize(5);
+        assertThat(operator.questions().get(3)).contains("came back without its");
+        assertThat(operator.questions().get(4)).contains("timeout is 600, expected 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aServerThatTakesOverDuringTheWorkKeepsItsWrites(boolean isHandedOver) {
+        List<RedisProcess> promoted = new ArrayList<>();
+        Operator operator = new Operator(commands::err, question -> {
+            if (!promoted.isEmpty()) {
+                return Operator.LEAVES;
+            }
+            restart(question, OLD);
+            promoted.add(servers.get(named(question).equals(servers.get(1)) == isHandedOver ? 1 : 2));
+            Await.until(
+                    "it is promoted",
+                    () -> send(promoted.getFirst(), "SLAVEOF", "NO", "ONE").isOk()
+                            && send(promoted.getFirst(), "SET", "newest", "value")
+                                    .isOk());
+            return "";
+        });
+
+        int code = commands.execute(
+                operator,
+                "cluster",
+                "maintenance",
+                "--node-by-node",
+                "--yes",
+                servers.getFirst().address().hostAndPort());
+
+        assertThat(code).isEqualTo(1);
+        assertThat(commands.said()).contains("has changed its role");
+        assertThat(operator.questions()).hasSize(1);
+        assertThat(info(promoted.getFirst()).master()).isTrue();
+        assertThat(info(promoted.getFirst()).keys()).isEqualTo(KEYS + 1);
+    }
+
+    @Test
+    void aServerDoesNotCopyAMasterThatHasRestartedEmptyDuringTheWork() {
+        String master = servers.getFirst().address().hostAndPort();
+        Operator operator = new Operator(
+                commands::err,
+                question ->
+                        question.startsWith("1 of") ? restart(question, OLD) + restartEmpty(master) : Operator.LEAVES);
+
+        assertThat(commands.execute(operator, "cluster", "maintenance", "--node-by-node", "--yes", master))
+                .isEqualTo(1);
+
+        assertThat(commands.said()).contains("has lost all its keys");
+        assertThat(info(named(operator.questions().getFirst())).keys()).isEqualTo(KEYS);
     }
 
     @Test

@@ -19,19 +19,28 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** All data of real servers arrive, with and without a file on their disk. */
 class RdbDownloadTest {
     private static final int KEYS = 3_000;
+    private static final String HOURLY = "3600 1";
 
     @ParameterizedTest
     @EnumSource
     void largeServersNeedNoFile(TestServer server) throws IOException {
-        assertThat(writesFile(server, "yes", Long.MAX_VALUE)).isTrue();
-        assertThat(writesFile(server, "yes", 0)).isFalse();
+        assertThat(writesFile(server, "yes", HOURLY, Long.MAX_VALUE)).isTrue();
+        assertThat(writesFile(server, "yes", HOURLY, 0)).isFalse();
         // Valkey 9.1 streams in any case
-        assertThat(writesFile(server, "no", 0)).isEqualTo(server != TestServer.VALKEY_9);
+        assertThat(writesFile(server, "no", HOURLY, 0)).isEqualTo(server != TestServer.VALKEY_9);
     }
 
-    private static boolean writesFile(TestServer server, String isDiskless, long largeBytes) throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void aServerWithoutSnapshotsIsLeftWithoutAFile(TestServer server) throws IOException {
+        assertThat(writesFile(server, "yes", "", Long.MAX_VALUE)).isFalse();
+    }
+
+    private static boolean writesFile(TestServer server, String isDiskless, String save, long largeBytes)
+            throws IOException {
         int port = FreePorts.next(1);
         try (RedisProcess redis = RedisProcess.startAt(server, "127.0.0.1", port, "--repl-diskless-sync", isDiskless)) {
+            redis.ask("CONFIG", "SET", "save", save);
             GatewayOptions options =
                     GatewayOptions.plain(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT);
             try (DirectSocket socket = DirectSocket.open(options, redis.address())) {

@@ -31,6 +31,9 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
 
     @Override
     public void run(StepIo io) {
+        if (!context.isCluster()) {
+            new PlannedRoles(io).requireOnlyMaster(step);
+        }
         Deadline deadline = io.deadline(TIMEOUT);
         while (!followsAlready(io)) {
             NodeReply reply = context.isCluster()

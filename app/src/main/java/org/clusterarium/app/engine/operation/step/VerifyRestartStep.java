@@ -32,6 +32,7 @@ final class VerifyRestartStep implements Step {
 
     private final List<NodeId> nodes;
     private final RestartCheck check;
+    private final Set<Reason> accepted = new HashSet<>();
 
     /** The servers as they were at the last comparison. */
     private final List<Noted> notes = new ArrayList<>();
@@ -52,20 +53,20 @@ final class VerifyRestartStep implements Step {
     @Override
     public void run(StepIo io) {
         Deadline deadline = io.deadline(StepIo.LOADING_TIMEOUT);
-        Optional<Reason> difference = Optional.empty();
-        // poll until nothing differs, or the user accepts the difference
-        while (!io.takeProceed() || difference.isEmpty()) {
+        List<Reason> open = new ArrayList<>();
+        // poll until nothing differs, or the user has accepted each difference
+        while (!isLastAccepted(io, open)) {
             List<List<NodeReply>> replies = ServerNotes.ask(io, nodes, QUESTIONS);
             Optional<Reason> notReady = whyNotReady(io, replies);
             if (notReady.isEmpty()) {
-                difference = firstDifference(replies);
+                open = differences(replies);
             }
-            if (notReady.isEmpty() && difference.isEmpty()) {
+            if (notReady.isEmpty() && open.isEmpty()) {
                 break;
-            } else if (difference.isEmpty()) {
+            } else if (open.isEmpty()) {
                 deadline.retry(notReady.get());
             } else {
-                io.askPerson(difference);
+                io.askPerson(Optional.of(open.getFirst()));
                 io.sleep(POLL_INTERVAL);
             }
         }
@@ -93,7 +94,30 @@ final class VerifyRestartStep implements Step {
                 .findFirst();
     }
 
-    private Optional<Reason> firstDifference(List<List<NodeReply>> replies) {
+    /** Takes the user's consent, which is only for the difference that was shown. Returns whether that leaves none open. */
+    private boolean isLastAccepted(StepIo io, List<Reason> open) {
+        if (!io.takeProceed() || open.isEmpty()) {
+            return false;
+        }
+        accepted.add(withoutNodes(open.getFirst()));
+        open.removeIf(this::isAccepted);
+        return open.isEmpty();
+    }
+
+    private boolean isAccepted(Reason difference) {
+        return accepted.contains(withoutNodes(difference));
+    }
+
+    /** The same difference on another server of the host needs no second question. */
+    private static Reason withoutNodes(Reason difference) {
+        return new Reason(
+                difference.what(),
+                difference.facts().stream()
+                        .filter(fact -> !(fact instanceof NodeId))
+                        .toList());
+    }
+
+    private List<Reason> differences(List<List<NodeReply>> replies) {
         List<Reason> found = new ArrayList<>();
         notes.clear();
         for (int i = 0; i < nodes.size(); i++) {
@@ -107,7 +131,8 @@ final class VerifyRestartStep implements Step {
             }
             found.addAll(check.differences(now, emptyRunIds.contains(now.runId())));
         }
-        return found.stream().findFirst();
+        found.removeIf(this::isAccepted);
+        return found;
     }
 
     /** Whether a server that is still to be restarted has meanwhile become the one that has its shard's keys. */

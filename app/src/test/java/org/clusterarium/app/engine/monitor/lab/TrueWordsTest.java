@@ -472,6 +472,14 @@ class TrueWordsTest {
     }
 
     @Test
+    void plainReplicationIsAtRiskBeforeAnySurvey() {
+        VirtualLab lab = form(LabOptions.of(new NewLab(NewLab.Kind.REPLICATION, true, 3, 1, 2, 0, 2_000, 5)));
+
+        assertThat(standing(lab).health().findings())
+                .hasAtLeastOneElementOfType(ReplicationFinding.NoAutomaticFailover.class);
+    }
+
+    @Test
     void plainReplicationWaitsForNoSuspicion() {
         VirtualLab lab = form(LabOptions.of(new NewLab(NewLab.Kind.REPLICATION, true, 3, 1, 2, 0, 2_000, 5)));
         play(lab, new Fault.KillHost("host01"), 6);
