@@ -35,7 +35,7 @@ public record FleetRow(
         long historyReadMicros) {
     /** The worst first; those that are not connected last. Of equal ones those labelled PROD come first. */
     static final Comparator<FleetRow> WORST_FIRST = Comparator.comparingInt(FleetRow::rank)
-            .thenComparing(row -> !row.hasLostKeys())
+            .thenComparing(FleetRow::hasLostKeys)
             .thenComparing(FleetRow::label, Comparator.reverseOrder())
             .thenComparing(FleetRow::name);
 
@@ -108,9 +108,9 @@ public record FleetRow(
                 .isPresent();
     }
 
-    /** The sort key: the health states in their order, then rows that have no state yet, then rows that are not connected. */
+    /** The sort key: the health states in their order with lost keys as an outage, then rows that have no state yet, then rows that are not connected. */
     private int rank() {
-        return state().map(Enum::ordinal)
+        return mark().map(Enum::ordinal)
                 .orElse(isWatched() ? HealthState.values().length : HealthState.values().length + 1);
     }
 

@@ -1,10 +1,8 @@
 package org.clusterarium.views.lesson;
 
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.IntPredicate;
@@ -52,7 +50,7 @@ public final class LessonViewModel {
 
     private final IntegerProperty waited = new SimpleIntegerProperty();
     private final Votes votes = new Votes();
-    private final Map<Experiment, ExperimentDriver> runs = new IdentityHashMap<>();
+    private final ExperimentRuns runs = new ExperimentRuns();
     private Optional<Deployment> lab = Optional.empty();
     private IntPredicate scroll = direction -> false;
     private List<String> shownCommands = List.of();
@@ -61,8 +59,6 @@ public final class LessonViewModel {
     private boolean isStarting;
     private boolean wasRunning;
     private long untilRefreshMicros;
-    /** The end of the last experiment before the lesson was revised. Its faults are no moves of a challenge, even if it is gone. */
-    private long revisedEndMicros;
 
     /** @param labs where labs are started, empty while none can be */
     public LessonViewModel(MomentViewModel moment, ObservableValue<Optional<Labs>> labs, Executor windowThread) {
@@ -147,7 +143,7 @@ public final class LessonViewModel {
 
     private void carryOver(Page from, Page to) {
         votes.copy(from.choices(), to.choices());
-        from.experiment().map(runs::get).ifPresent(run -> to.experiment().ifPresent(same -> runs.put(same, run)));
+        from.experiment().flatMap(runs::of).ifPresent(run -> to.experiment().ifPresent(same -> runs.put(same, run)));
     }
 
     /** Shows an error, such as a mistake in the lesson's file; the current page stays. */
@@ -159,8 +155,7 @@ public final class LessonViewModel {
     private void show(Lesson next, int at) {
         problem.set("");
         attempt = Optional.empty();
-        revisedEndMicros = lastEndMicros();
-        runs.keySet().removeIf(experiment -> !next.has(experiment));
+        runs.keepThoseOf(next);
         page.set(0);
         lesson.set(Optional.of(next));
         page.set(at);
@@ -188,7 +183,7 @@ public final class LessonViewModel {
 
     /** Whether an experiment is under way. The page cannot be turned meanwhile, because later experiments build on it. */
     public boolean isRunning() {
-        return runs.values().stream().anyMatch(driver -> !isOver(driver.run()));
+        return runs.all().stream().anyMatch(driver -> !isOver(driver.run()));
     }
 
     /** Whether the class has seen the end of a run. The picture of an election is some seconds behind the lab. */
@@ -221,7 +216,7 @@ public final class LessonViewModel {
     }
 
     private void endLab() {
-        revisedEndMicros = 0;
+
         isStarting = false;
         attempt = Optional.empty();
         lab.ifPresent(own -> labs.getValue().ifPresent(port -> port.end(own)));
@@ -303,24 +298,18 @@ public final class LessonViewModel {
         return current()
                 .experiment()
                 .filter(Experiment::disturbs)
-                .map(runs::get)
+                .flatMap(runs::of)
                 .flatMap(driver -> driver.resultAt(moment.timeMicros().get()));
     }
 
     /** The attempt at the challenge of the page. It begins when the lab is there, and the experiment of the page is over. */
     public Optional<ChallengeViewModel> attempt() {
         if (attempt.isEmpty() && lesson.get().isPresent() && pendingExperiment().isEmpty() && !isRunning()) {
-            long since = lastEndMicros();
+            long since = runs.lastEndMicros();
             attempt = lab.flatMap(
                     own -> current().challenge().map(goal -> new ChallengeViewModel(goal, own, since, this::changed)));
         }
         return attempt;
-    }
-
-    private long lastEndMicros() {
-        return runs.values().stream()
-                .flatMapToLong(driver -> driver.run().endMicros().stream())
-                .reduce(revisedEndMicros, Math::max);
     }
 
     /** Lets the simulator judge the attempt. */
@@ -346,7 +335,7 @@ public final class LessonViewModel {
 
     /** The run of an experiment; empty if it has not begun. */
     public Optional<ExperimentRun> run(Experiment experiment) {
-        return Optional.ofNullable(runs.get(experiment)).map(ExperimentDriver::run);
+        return runs.of(experiment).map(ExperimentDriver::run);
     }
 
     /** The commands of an experiment, with the addresses of the lab; none before it is there. */
@@ -377,7 +366,7 @@ public final class LessonViewModel {
 
     /** What an experiment has led to so far; empty before it begins. */
     public Optional<ExperimentRun.Result> result(Experiment experiment) {
-        return Optional.ofNullable(runs.get(experiment)).map(ExperimentDriver::result);
+        return runs.of(experiment).map(ExperimentDriver::result);
     }
 
     /**
@@ -388,7 +377,7 @@ public final class LessonViewModel {
      */
     public Optional<String> handout(Messages texts, byte[] picture) {
         Handout handout = new Handout(texts, this::withAddresses);
-        return lesson.get().map(given -> handout.write(given, Handout.outcomes(given, runs), picture));
+        return lesson.get().map(given -> handout.write(given, Handout.outcomes(given, runs.byExperiment()), picture));
     }
 
     /** Starts an experiment. */
@@ -409,7 +398,7 @@ public final class LessonViewModel {
 
     /** Goes on with an experiment that waits for something. */
     void skip(Experiment experiment) {
-        Optional.ofNullable(runs.get(experiment)).ifPresent(ExperimentDriver::skip);
+        runs.of(experiment).ifPresent(ExperimentDriver::skip);
         changed();
     }
 
@@ -452,10 +441,7 @@ public final class LessonViewModel {
 
     /** Abandons a failed experiment. Completed steps stay, and it can be started again. */
     private void giveUp(Experiment experiment, Throwable failure) {
-        ExperimentDriver failed = runs.remove(experiment);
-        if (failed != null) {
-            // after a change of language it is stored under both languages
-            runs.values().removeIf(other -> other == failed);
+        if (runs.remove(experiment)) {
             showProblem(Failures.message(failure));
         }
     }
@@ -482,7 +468,7 @@ public final class LessonViewModel {
             shownCommands = commands;
             changed();
         }
-        for (ExperimentDriver driver : List.copyOf(runs.values())) {
+        for (ExperimentDriver driver : runs.all()) {
             if (driver.advance()) {
                 changed();
             }

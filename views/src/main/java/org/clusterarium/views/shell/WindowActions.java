@@ -157,6 +157,13 @@ final class WindowActions {
                 () -> window.labs().get().isPresent() ? Optional.empty() : Optional.of(messages.get("obstacle.noLabs"));
         Supplier<Optional<String>> needsEndableLab = () ->
                 window.endable().isPresent() ? Optional.empty() : Optional.of(messages.get("obstacle.notEndable"));
+        registry.add(
+                "startLab",
+                "",
+                needsLabs,
+                () -> window.program()
+                        .get()
+                        .ifPresent(program -> program.startLab().run()));
         registry.add("newLab", "Shortcut+Shift+N", needsLabs, dialogs::openNewLab);
         registry.add(
                 "simulate",

@@ -10,7 +10,6 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -40,7 +39,7 @@ final class ForecastView extends VBox {
     private final Label progressText = new Label();
     private final HBox progressRow = new HBox();
     private final VBox answer = Parts.column("forecast-answer");
-    private final GridPane answers = new GridPane();
+    private final VBox answers = new VBox();
     private final Label problem = Parts.paragraph("", "obstacle");
     private final Label outdated = Parts.paragraph("", "forecast-outdated");
     private final List<Subscription> subscriptions = new ArrayList<>();
@@ -171,14 +170,15 @@ final class ForecastView extends VBox {
         answers.getChildren().clear();
         // one answer is shown in full above
         Parts.show(answers, all.size() > 1);
-        for (int i = 0; i < all.size(); i++) {
-            Answer one = all.get(i);
+        for (Answer one : all) {
             Hyperlink title = new Hyperlink(one.title());
             title.setMnemonicParsing(false);
             title.setWrapText(true);
+            title.setMinHeight(USE_PREF_SIZE);
             title.setOnAction(event -> viewModel.show(one));
             Label brief = Parts.fixedLabel(one.brief());
-            answers.addRow(i, title, brief);
+            // the column is too narrow for both side by side
+            answers.getChildren().add(new VBox(title, brief));
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Condition;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.watch.Deployment;
@@ -270,6 +271,25 @@ class LessonViewModelTest {
 
         lesson.goForward();
         assertThat(lesson.page().get()).isEqualTo(1);
+    }
+
+    @Test
+    void aRevisedExperimentIsNoMoveOfAChallenge() {
+        String text =
+                "# Title\n## First\n%s\n```experiment\nwait 1\n```\n## Second\n```challenge\nmoves 1\nallow kill\nexpect writes stop\n```";
+        lesson.open(LessonReader.read(text.formatted("old")));
+        moment.deployment().set(Optional.of(sample));
+        lesson.goForward();
+        sample.setNow(SampleDeployment.END);
+        lesson.pulse(1_000_000);
+        lesson.goForward();
+
+        lesson.revise(LessonReader.read(text.formatted("new")));
+
+        ChallengeViewModel attempt = lesson.attempt().orElseThrow();
+        attempt.refresh();
+        assertThat(Challenge.moves(sample.timeline(), 0)).isNotEmpty();
+        assertThat(attempt.moves()).isEmpty();
     }
 
     @Test

@@ -35,12 +35,13 @@ public final class RemoveNodeViewModel extends WizardRequest {
         DEAD,
         MASTER,
         WATCHED,
+        IN_LAB,
         LOST,
         SENTINEL;
 
-        /** Whether the user decides about its process. The lab always stops a Sentinel. */
+        /** Whether the user decides about its process. A lab always stops Sentinels, and servers outside a cluster. */
         public boolean offersShutdown() {
-            return this != SENTINEL && this != LOST && this != DEAD;
+            return this != SENTINEL && this != IN_LAB && this != LOST && this != DEAD;
         }
     }
 
@@ -117,7 +118,11 @@ public final class RemoveNodeViewModel extends WizardRequest {
         } else if (surveyed.lostServers().contains(option)) {
             return Outcome.LOST;
         }
-        return isWatched(surveyed) ? Outcome.WATCHED : Outcome.MASTER;
+        if (isWatched(surveyed)) {
+            return Outcome.WATCHED;
+        }
+        // a lab would go on polling a separate master, and its client would write to it
+        return surveyed.lab().isPresent() ? Outcome.IN_LAB : Outcome.MASTER;
     }
 
     private static boolean isWatched(WizardSubject surveyed) {
