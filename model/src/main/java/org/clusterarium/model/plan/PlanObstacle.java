@@ -1,10 +1,8 @@
 package org.clusterarium.model.plan;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.clusterarium.model.text.KeyName;
 
 /** Message codes of plans and operations: refusals, failures, unfinished work and check results. Each has an English template with placeholders such as {@code {0}}. */
@@ -415,6 +413,8 @@ public enum PlanObstacle {
     NOT_RESTARTED("node {0} was not restarted. It still runs {1}"),
     NEEDED_NOW(
             "do not restart node {0}: it is a master now, or its master is down. Cancel this operation, and plan it again later"),
+    OWN_WRITES(
+            "node {0} came back as a master, and may have writes that its master {1} lacks. The next step deletes them"),
     OTHER_VERSION("node {0} runs {1}, expected {2}"),
     OTHER_SETTINGS("node {0} came back with other settings: {1}"),
     SETTING_DIFFERS("{0} is {1}, expected {2}"),
@@ -473,24 +473,13 @@ public enum PlanObstacle {
         // replace in one pass, because a fact can look like a placeholder: the key user:{1}
         return Pattern.compile("\\{(\\d)}").matcher(sentence).replaceAll(place -> {
             int index = Integer.parseInt(place.group(1));
-            return Matcher.quoteReplacement(index < facts.length ? words(facts[index]) : place.group());
+            return Matcher.quoteReplacement(index < facts.length ? Reason.words(facts[index]) : place.group());
         });
     }
 
     /** Returns the last argument for messages about keys: an example key if one is known, otherwise an empty text. */
     public static Object oneIs(Optional<byte[]> key) {
         return key.<Object>map(name -> Reason.of(ONE_IS, KeyName.of(name))).orElse("");
-    }
-
-    private static String words(Object fact) {
-        if (fact instanceof Reason reason) {
-            return reason.text();
-        }
-        if (fact instanceof List<?> several) {
-            boolean areReasons = several.stream().allMatch(Reason.class::isInstance);
-            return several.stream().map(PlanObstacle::words).collect(Collectors.joining(areReasons ? "; " : ", "));
-        }
-        return String.valueOf(fact);
     }
 
     /** The English template with its placeholders. */

@@ -1,6 +1,7 @@
 package org.clusterarium.model.plan;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.text.Failures;
@@ -47,5 +48,17 @@ public record Reason(PlanObstacle what, List<Object> facts) {
             case List<?> several -> several.stream().flatMap(Reason::within);
             default -> Stream.empty();
         };
+    }
+
+    /** One fact in English. */
+    static String words(Object fact) {
+        if (fact instanceof Reason reason) {
+            return reason.text();
+        }
+        if (fact instanceof List<?> several) {
+            boolean areReasons = several.stream().allMatch(Reason.class::isInstance);
+            return several.stream().map(Reason::words).collect(Collectors.joining(areReasons ? "; " : ", "));
+        }
+        return String.valueOf(fact);
     }
 }

@@ -243,8 +243,9 @@ final class OperationReport implements OperationListener {
         }
         if (state.steps(StepStatus.FAILED).stream()
                 .flatMap(step -> reason(state, step).all())
-                .anyMatch(reason -> reason.what() == PlanObstacle.ROLE_CHANGED)) {
-            return "To end the operation, run clusterarium cluster resume HOST:PORT --leave. Then make a new plan for the rest.";
+                .anyMatch(reason ->
+                        reason.what() == PlanObstacle.ROLE_CHANGED || reason.what() == PlanObstacle.EMPTIED_SINCE)) {
+            return "To end the operation, run clusterarium cluster resume HOST:PORT --leave. When cluster check finds no outage, make a new plan for the rest.";
         }
         return state.hasChangedNothing()
                 ? "Nothing was changed."

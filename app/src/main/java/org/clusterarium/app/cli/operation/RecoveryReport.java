@@ -88,7 +88,7 @@ final class RecoveryReport {
                     boolean canFix = left.stream().anyMatch(reason -> reason.what() != PlanObstacle.FORGOTTEN_ONLY);
                     console.println(
                             left.isEmpty()
-                                    ? "The operation counts as cancelled; nothing is half done."
+                                    ? "The operation counts as cancelled. cluster check shows the present state."
                                     : "The operation counts as cancelled, and this stays as it is."
                                             + (canFix ? " clusterarium cluster fix " + seed + " repairs it." : ""));
                 });

@@ -53,6 +53,9 @@ class UpgradeTest {
         for (int i = 0; i < 3; i++) {
             servers.add(RedisProcess.start("--save", "3600 1"));
         }
+        // on a busy machine, the first connection can time out
+        servers.forEach(
+                server -> Await.until("it answers", () -> send(server, "PING").isOk()));
         for (int i = 0; i < KEYS; i++) {
             send(servers.get(0), "SET", "key:" + i, "value");
         }
@@ -212,6 +215,29 @@ class UpgradeTest {
         assertThat(info(named(operator.questions().getFirst())).keys()).isEqualTo(KEYS);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"SET key:1 new", "SET new value,SAVE", "SET key:1 new,restart"})
+    void writesThatOnlyTheRestartedServerHasAreAQuestion(String events) {
+        UnaryOperator<String> right = question -> restart(question, OLD);
+        UnaryOperator<String> written = question -> {
+            right.apply(question);
+            Await.until("it has its keys", () -> info(named(question)).keys() == KEYS);
+            for (String event : events.split(",", -1)) {
+                String[] words = event.split(" ", -1);
+                if (event.equals("restart")) {
+                    right.apply(question);
+                } else {
+                    named(question).ask(words);
+                }
+            }
+            return "";
+        };
+
+        Operator operator = maintain(new ArrayDeque<>(List.of(written, question -> "yes", right, right)));
+
+        assertThat(operator.questions()).hasSize(4).element(1).asString().contains("may have writes that its master");
+    }
+
     @Test
     void eachMistakeIsAQuestionBeforeAnotherMasterChangesPlaces() {
         Operator operator = maintain(new ArrayDeque<>(List.of(
@@ -228,17 +254,19 @@ class UpgradeTest {
                         "--repl-backlog-size",
                         "32kb"),
                 question -> restart(question, NEW),
+                question -> "yes",
                 this::restartEmpty,
                 question -> "yes")));
 
         List<String> asked = operator.questions();
-        assertThat(asked).as(asked.toString()).hasSize(7);
+        assertThat(asked).as(asked.toString()).hasSize(8);
         assertThat(asked.get(0)).startsWith("1 of 3: ");
         assertThat(asked.get(1)).contains("was not restarted. It still runs redis 7.0");
         assertThat(asked.get(3)).contains("(redis 7.0", "cannot follow", "Start it with the version of its master");
         assertThat(asked.get(4))
                 .contains("maxmemory is 1048576, expected 0", "allkeys-lru", "repl-backlog-size is 32768");
-        assertThat(asked.get(6)).contains("came back without its " + KEYS + " keys");
+        assertThat(asked.get(5)).as("it was a master between its restarts").contains("may have writes");
+        assertThat(asked.get(7)).contains("came back without its " + KEYS + " keys");
         assertThat(servers).allMatch(server -> info(server).version().startsWith("redis 8.0"));
         awaitKeys();
     }
@@ -325,12 +353,16 @@ class UpgradeTest {
                 () -> send(servers.get(0), "INFO").text().orElse("").contains("connected_slaves:1"));
 
         UnaryOperator<String> right = question -> restart(question, NEW);
-        Deque<UnaryOperator<String>> work = new ArrayDeque<>(List.of(question -> "", right, right, right));
+        Deque<UnaryOperator<String>> work =
+                new ArrayDeque<>(List.of(question -> "", right, question -> "yes", right, right));
         Operator second = new Operator(commands::err, question -> work.remove().apply(question));
         assertThat(commands.execute(second, "cluster", "resume", seed))
                 .as(commands.said())
                 .isZero();
         assertThat(second.questions().get(1)).as("it is still compared").contains("runs redis 7.0", "expected 8.0");
+        assertThat(second.questions().get(2))
+                .as("it was a master between its two restarts")
+                .contains("may have writes");
         assertThat(servers).allMatch(server -> info(server).version().startsWith("redis 8.0"));
         awaitKeys();
     }

@@ -25,7 +25,7 @@ record HandOverStep(PlanStep.HandOver step) implements Step {
         List<NodeId> unknown = step.nodes().stream()
                 .filter(node -> known.stream().noneMatch(note -> note.node().equals(node)))
                 .toList();
-        new PlannedRoles(io).requireNoMaster(unknown);
+        new PlannedRoles(io).requireNoMaster(step.nodes());
         List<List<NodeReply>> replies = ServerNotes.ask(io, unknown, ServerNotes.QUESTIONS);
         for (int i = 0; i < unknown.size(); i++) {
             ServerNotes.read(unknown.get(i), false, replies.get(i)).ifPresent(server -> note(io, server, known));

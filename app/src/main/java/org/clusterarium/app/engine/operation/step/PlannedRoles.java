@@ -1,7 +1,9 @@
 package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -24,6 +26,9 @@ final class PlannedRoles {
     /** After a planned failover, the old master may need a moment to step down. */
     private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
     private final StepIo io;
     private final StepContext context;
 
@@ -43,49 +48,85 @@ final class PlannedRoles {
     }
 
     private boolean isServing(NodeId node) {
-        List<NodeReply> replies = ask(node, List.of(context.isCluster() ? ServerQuery.VIEW : StepIo.INFO));
-        return context.isCluster()
-                ? ServerQuery.views(replies).stream()
-                        .anyMatch(view -> !view.topology().slotsOf(node).isEmpty())
-                : isMaster(replies);
+        if (context.isCluster()) {
+            return ServerQuery.views(ask(node, List.of(ServerQuery.VIEW))).stream()
+                    .anyMatch(view -> !view.topology().slotsOf(node).isEmpty());
+        }
+        return hasTakenOver(
+                node, context.notes().stream().anyMatch(note -> note.node().equals(node)));
+    }
+
+    /** @param mayHaveRestarted a restart alone makes a master of a server whose file names none */
+    private boolean hasTakenOver(NodeId node, boolean mayHaveRestarted) {
+        List<NodeReply> replies = ask(node, QUESTIONS);
+        return replies.getFirst()
+                        .text()
+                        .map(NodeInfo::parse)
+                        .filter(NodeInfo::master)
+                        .isPresent()
+                && (!mayHaveRestarted || hasReceivedRole(replies.getLast()));
     }
 
     /**
-     * Checks a shard outside a cluster before a server that was handed over follows its master again. Does nothing for other servers.
+     * Checks a shard outside a cluster before a server that was handed over follows its master again. If that may lose writes, it waits for the user's consent.
+     * Does nothing for other servers.
      *
      * @throws RefusedException if the master is silent, a replica or has lost all keys, or if another server has taken over
      */
-    void requireOnlyMaster(PlanStep.Replicate step) {
+    void requireSafe(PlanStep.Replicate step) {
         List<NodeId> handedOver = handedOverWith(step.node());
         if (handedOver.isEmpty()) {
             return;
         }
+        while (mayLoseWrites(step, handedOver) && !(io.progress().waitsForPerson && io.takeProceed())) {
+            io.askPerson(Optional.of(Reason.of(PlanObstacle.OWN_WRITES, step.node(), step.master())));
+            io.sleep(POLL_INTERVAL);
+        }
+        io.askPerson(Optional.empty());
+    }
+
+    private boolean mayLoseWrites(PlanStep.Replicate step, List<NodeId> handedOver) {
+        // ask the master first: while it hangs, another server can take over
+        NodeInfo master = NodeInfo.of(awaitInfo(step.master()));
+        if (!master.master()) {
+            throw new RefusedException(PlanObstacle.ROLE_CHANGED, step.master());
+        }
         for (NodeId other : othersOfShard(step.master())) {
-            List<NodeReply> replies = ask(other, QUESTIONS);
-            // a restart alone makes a master of a server whose file names none
-            boolean isByRestart = handedOver.contains(other) && !hasReceivedRole(replies.getLast());
-            if (isMaster(replies) && !isByRestart) {
+            if (hasTakenOver(other, handedOver.contains(other))) {
                 throw new RefusedException(PlanObstacle.ROLE_CHANGED, other);
             }
         }
-        requireMaster(step.master(), step.node());
+        InfoReply info = awaitInfo(step.node());
+        // the server may have copied the empty master by itself
+        boolean hadKeys = context.notes().stream().anyMatch(note -> note.node().equals(step.node()) && note.keys() > 0);
+        if (master.keys() == 0 && (hadKeys || NodeInfo.of(info).keys() > 0)) {
+            throw new RefusedException(PlanObstacle.EMPTIED_SINCE, step.master());
+        }
+        return mayHaveOwnWrites(info, master);
     }
 
-    private void requireMaster(NodeId master, NodeId follower) {
-        List<NodeReply> replies = io.ask(master, List.of(StepIo.INFO));
-        if (replies.getFirst().text().isEmpty()) {
-            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, master, Reason.fromReply(replies.getFirst()));
-        }
-        if (!isMaster(replies)) {
-            throw new RefusedException(PlanObstacle.ROLE_CHANGED, master);
-        }
-        if (keys(replies) == 0 && keys(io.ask(follower, List.of(StepIo.INFO))) > 0) {
-            throw new RefusedException(PlanObstacle.EMPTIED_SINCE, master);
-        }
+    /** Whether a server is a master with more keys than the planned one, with changes since its start, or with the data of another history. */
+    private static boolean mayHaveOwnWrites(InfoReply info, NodeInfo master) {
+        NodeInfo server = NodeInfo.of(info);
+        // the replay of an append-only file counts as changes
+        boolean hasChanges = info.number("aof_enabled").orElse(1) == 0
+                && info.number("rdb_changes_since_last_save").orElse(0) > 0;
+        // since Redis 7.0, the second id is that of the snapshot that the server has loaded
+        boolean hasOtherHistory =
+                server.histories().size() > 1 && Collections.disjoint(server.histories(), master.histories());
+        return server.master() && server.keys() > 0 && (server.keys() > master.keys() || hasChanges || hasOtherHistory);
     }
 
-    private static long keys(List<NodeReply> replies) {
-        return NodeInfo.of(InfoReply.of(replies.getFirst())).keys();
+    private InfoReply awaitInfo(NodeId node) {
+        Deadline deadline = io.deadline(ANSWER_TIMEOUT);
+        while (true) {
+            NodeReply reply = io.ask(node, StepIo.INFO);
+            Optional<Reason> absence = AwaitReturnStep.notLoaded(node, reply);
+            if (absence.isEmpty()) {
+                return InfoReply.of(reply);
+            }
+            deadline.retry(absence.get());
+        }
     }
 
     private List<NodeId> handedOverWith(NodeId node) {
@@ -111,14 +152,6 @@ final class PlannedRoles {
 
     private List<NodeReply> ask(NodeId node, List<NodeCommand> commands) {
         return io.askWithTimeout(io.questions(node, commands));
-    }
-
-    private static boolean isMaster(List<NodeReply> replies) {
-        return replies.getFirst()
-                .text()
-                .map(NodeInfo::parse)
-                .filter(NodeInfo::master)
-                .isPresent();
     }
 
     /** Whether a Sentinel or a person has set the server's role since its start. */

@@ -32,7 +32,7 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
     @Override
     public void run(StepIo io) {
         if (!context.isCluster()) {
-            new PlannedRoles(io).requireOnlyMaster(step);
+            new PlannedRoles(io).requireSafe(step);
         }
         Deadline deadline = io.deadline(TIMEOUT);
         while (!followsAlready(io)) {
