@@ -25,6 +25,7 @@ import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -105,11 +106,11 @@ public final class ResumeCommand extends ServerCommand {
             new PlanReport(console, recovery.requireRollBack(), now).steps();
             return recovery.requireRollBack().isEmpty() ? 0 : 1;
         }
-        environment.logInAtSource(
-                session, request, OperationRun.left(path).operation().plan());
+        Plan plan = OperationRun.left(path).operation().plan();
+        environment.logInAtSource(session, request, plan);
         RunnerOptions usual = RunnerOptions.DEFAULT;
         RunnerOptions options = usual.withMove(usual.move().withReplace(replace));
-        OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, List.of()));
+        OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, plan.nodes()));
         try (OperationRun run =
                 OperationRun.reopen(session.context(environment.backups()), path, options, pace.pace, report)) {
             if (spec.commandLine().getParseResult().hasMatchedOption("--throttle")) {
