@@ -11,6 +11,9 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Downloads an RDB snapshot from a server with SYNC, as {@code redis-cli --rdb} does. The file is either preceded by its length or ends with an EOF mark. Blocks. */
 public final class RdbDownload {
+    /** Without it, Valkey 9 streams an older format, and ends the transfer at a hash whose fields expire. Redis refuses the option. */
+    public static final NodeCommand ANNOUNCE_VERSION = NodeCommand.of("REPLCONF", "version", "9.0.0");
+
     /** Maximum time between two bytes. A server that is still writing the file sends empty lines as keep-alives. */
     private static final int SILENCE_MILLIS = 60_000;
 
@@ -45,6 +48,7 @@ public final class RdbDownload {
         InfoReply memory = InfoReply.of(socket.ask(NodeCommand.of("INFO", "memory")));
         if (memory.number("used_memory").orElse(0) >= largeBytes || !savesSnapshots()) {
             socket.ask(NodeCommand.of("REPLCONF", "capa", "eof"));
+            socket.ask(ANNOUNCE_VERSION);
         }
         socket.write(List.of(NodeCommand.of("SYNC")));
         return receive(sink);

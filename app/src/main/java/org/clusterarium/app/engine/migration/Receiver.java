@@ -109,9 +109,7 @@ final class Receiver implements AutoCloseable {
         link.timeout(SILENCE_MILLIS);
 
         link.ask(NodeCommand.of("REPLCONF", "capa", "eof", "capa", "psync2"));
-        // announce version 9, so that Valkey 9 can send hashes whose fields expire. Other servers refuse the option
-        acknowledgement =
-                link.ask(NodeCommand.of("REPLCONF", "version", "9.0.0")).isOk() ? ACK_TO_VALKEY : ACK;
+        acknowledgement = link.ask(RdbDownload.ANNOUNCE_VERSION).isOk() ? ACK_TO_VALKEY : ACK;
         if (source.hasSentinels()) {
             link.ask(NodeCommand.of("REPLCONF", "listening-port", NO_PORT));
         }

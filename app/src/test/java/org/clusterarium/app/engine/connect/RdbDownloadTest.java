@@ -26,8 +26,8 @@ class RdbDownloadTest {
     void largeServersNeedNoFile(TestServer server) throws IOException {
         assertThat(writesFile(server, "yes", HOURLY, Long.MAX_VALUE)).isTrue();
         assertThat(writesFile(server, "yes", HOURLY, 0)).isFalse();
-        // Valkey 9.1 streams in any case
-        assertThat(writesFile(server, "no", HOURLY, 0)).isEqualTo(server != TestServer.VALKEY_9);
+
+        assertThat(writesFile(server, "no", HOURLY, 0)).isTrue();
     }
 
     @ParameterizedTest
