@@ -52,6 +52,17 @@ public final class FixPlanner {
         damage = new SlotDamage(request.observation(), request.holdings());
     }
 
+    /** Returns the {@link #strayKeys}, and findings for the keys that some servers list in no slot. */
+    public static List<Finding> keysLeft(ClusterObservation observation, SlotHoldings holdings) {
+        List<Finding> left = new ArrayList<>(strayKeys(observation, holdings));
+        observation.facts().forEach((node, facts) -> {
+            if (facts.hiddenKeys() > 0) {
+                left.add(new SlotFinding.KeysHidden(node, facts.hiddenKeys()));
+            }
+        });
+        return left;
+    }
+
     /** Returns findings for keys on masters that do not own their slot, as far as keys were counted. */
     public static List<Finding> strayKeys(ClusterObservation observation, SlotHoldings holdings) {
         SlotDamage damage = new SlotDamage(observation, holdings);

@@ -1,6 +1,5 @@
 package org.clusterarium.views.operation;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +12,6 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationPace;
@@ -22,7 +20,6 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
-import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.views.moment.MomentViewModel;
 
@@ -135,17 +132,6 @@ public final class RunningOperationViewModel {
                 .orElse(summary);
     }
 
-    /** Some servers list stray keys in no slot, so a count of the slots alone would miss them. */
-    private static List<Finding> keysLeft(ClusterSurvey survey) {
-        List<Finding> left = new ArrayList<>(FixPlanner.strayKeys(survey.observation(), survey.holdings()));
-        survey.observation().facts().forEach((node, facts) -> {
-            if (facts.hiddenKeys() > 0) {
-                left.add(new SlotFinding.KeysHidden(node, facts.hiddenKeys()));
-            }
-        });
-        return left;
-    }
-
     private void findStrayKeys(Optional<String> doneOperationId) {
         if (doneOperationId.equals(strayKeysOperationId)) {
             return;
@@ -158,7 +144,7 @@ public final class RunningOperationViewModel {
                     .ifPresent(port -> port.survey(Set.of(Measure.KEYS))
                             .thenAccept(survey -> windowThread.execute(() -> {
                                 if (doneOperationId.equals(strayKeysOperationId)) {
-                                    strayKeys.set(keysLeft(survey));
+                                    strayKeys.set(FixPlanner.keysLeft(survey.observation(), survey.holdings()));
                                     areKeysUncounted.set(
                                             survey.holdings().silent().isPresent());
                                 }
