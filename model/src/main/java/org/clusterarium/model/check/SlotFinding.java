@@ -1,6 +1,7 @@
 package org.clusterarium.model.check;
 
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.operation.Remedy;
@@ -129,7 +130,12 @@ public sealed interface SlotFinding extends Finding {
     /** A master holds keys that it shows in none of its slots: a move by SETSLOT and MIGRATE was interrupted by a failover. */
     @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.FIX)
     @WireName("KeysHidden")
-    record KeysHidden(NodeId node, long keys) implements SlotFinding {}
+    record KeysHidden(NodeId node, long keys) implements SlotFinding {
+        /** Returns the finding for a server; empty if it hides no key. */
+        public static Optional<KeysHidden> of(NodeId node, ServerState facts) {
+            return facts.hiddenKeys() > 0 ? Optional.of(new KeysHidden(node, facts.hiddenKeys())) : Optional.empty();
+        }
+    }
 
     /** The replica knows an older config epoch of its failed master than other masters do. They refuse their votes ({@code clusterSendFailoverAuthIfNeeded}). */
     @Judgement(area = Area.EPOCHS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)

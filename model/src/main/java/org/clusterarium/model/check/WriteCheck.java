@@ -73,9 +73,7 @@ public final class WriteCheck {
             check.findings.add(new ServiceFinding.FiguresHidden(withoutInfo));
         }
         observation.facts().forEach((node, facts) -> {
-            if (facts.hiddenKeys() > 0) {
-                check.findings.add(new SlotFinding.KeysHidden(node, facts.hiddenKeys()));
-            }
+            SlotFinding.KeysHidden.of(node, facts).ifPresent(check.findings::add);
             facts.probes()
                     .flatMap(ServerState.Probes::repeatedImport)
                     .ifPresent(repeated -> check.findings.add(new SlotFinding.ImportRepeats(

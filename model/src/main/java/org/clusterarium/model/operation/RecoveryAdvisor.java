@@ -128,7 +128,9 @@ public final class RecoveryAdvisor {
             if (step.step() instanceof PlanStep.Meet meet) {
                 met.addAll(List.of(meet.node(), meet.other()));
                 steps.add(meet);
-            } else if (step.step() instanceof PlanStep.Forget) {
+            } else if (step.step() instanceof PlanStep.Forget
+                    || step.step() instanceof PlanStep.Detach detach
+                            && !done.contains(new PlanStep.Shutdown(detach.node()))) {
                 steps.add(step.step());
             }
         }
@@ -404,7 +406,8 @@ public final class RecoveryAdvisor {
             case PlanStep.Failover(var replica, var master, var mode) ->
                 now.node(replica).filter(ClusterNode::isMaster).isPresent()
                         && (now.has(Capability.BUS) || now.replicasOf(master).isEmpty());
-            case PlanStep.Detach(var node, var master) -> !now.follows(node, master);
+            case PlanStep.Detach(var node, var master) ->
+                !now.follows(node, master) && step.rule().violation(now).isEmpty();
             case PlanStep.Forget(var node, var by) -> isForgotten(node);
             case PlanStep.Reset(var node, var hard) ->
                 !hard

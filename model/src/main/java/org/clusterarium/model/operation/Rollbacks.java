@@ -44,6 +44,9 @@ public final class Rollbacks {
         if (back.isEmpty() && silent.isPresent()) {
             throw Recovery.rollBackRefused(Reason.of(PlanObstacle.HEIR_MISSING, silent.get()));
         }
+        if (back.isEmpty() && !recovery.irreversible().isEmpty()) {
+            throw new RefusedException(PlanObstacle.UNDO_IMPOSSIBLE);
+        }
         return back;
     }
 

@@ -71,7 +71,10 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 case PlanStep.YieldSlots(var node, var owner, var slots) -> ifReachable(node);
                 case PlanStep.CloseSlots(var node, var slots) -> ifReachable(node);
                 case PlanStep.DeleteSlots(var node, var slots) -> ifReachable(node);
-                case PlanStep.Detach(var node, var master) -> ifReachable(node);
+                case PlanStep.Detach(var node, var master) ->
+                    step.rule().violation(now).isPresent()
+                            ? blocked(PlanObstacle.ROLE_CHANGED, node)
+                            : ifReachable(node);
                 // unchanged: if a node is missing by now, the step itself reports that
                 default -> runAs(step);
             };

@@ -55,11 +55,9 @@ public final class FixPlanner {
     /** Returns the {@link #strayKeys}, and findings for the keys that some servers list in no slot. */
     public static List<Finding> keysLeft(ClusterObservation observation, SlotHoldings holdings) {
         List<Finding> left = new ArrayList<>(strayKeys(observation, holdings));
-        observation.facts().forEach((node, facts) -> {
-            if (facts.hiddenKeys() > 0) {
-                left.add(new SlotFinding.KeysHidden(node, facts.hiddenKeys()));
-            }
-        });
+        observation
+                .facts()
+                .forEach((node, facts) -> SlotFinding.KeysHidden.of(node, facts).ifPresent(left::add));
         return left;
     }
 

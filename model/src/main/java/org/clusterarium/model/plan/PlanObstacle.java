@@ -159,6 +159,7 @@ public enum PlanObstacle {
             "node {0} was removed from the cluster but not reset. It needs CLUSTER RESET, because it still thinks that it is a member"),
     KEYS_LEFT("{1} may still have keys of these slots: {0}"),
     NOTHING_TO_UNDO("There is nothing left to undo"),
+    UNDO_IMPOSSIBLE("This cannot be undone now: a step is final, or a server is gone or has another role"),
     NOT_COMBINABLE("The staged plan contains more than moved slots. Apply or discard it before you drag slots"),
 
     // why an operation does not begin
@@ -389,6 +390,8 @@ public enum PlanObstacle {
     OTHER_NAME("master {0} lists its replica {1} as {2}, but it is not there. Set replica-announce-ip on the replica"),
     MASTER_IS_EMPTY("{0} has no keys, so {1} would delete all its {2}. Let {0} follow {1} instead, or empty {1} first"),
     LOST_NODE_ANSWERS("{0} answers again, but this plan was made while it was down"),
+    LAST_COPY(
+            "{0} is the only server of its shard that answers, and its data would be lost. Let it take over, or start its master"),
     ROLE_CHANGED("{0} has changed its role since the plan was made"),
     KEYS_SINCE("{0} was empty when the plan was made. It has keys now, which the plan would delete"),
     EMPTIED_SINCE("{0} has lost all its keys since the plan was made"),

@@ -54,6 +54,9 @@ public record PlanStaleness(List<Difference> differences) {
         ClusterTopology projected = now;
         for (PlanStep step : plan.steps()) {
             step.rule().violation(projected).ifPresent(reason -> differences.add(new Difference(true, reason)));
+            // not the projection: it no longer lists a forgotten node at its reset
+            SoleSurvivor.harmedBy(plan.kind(), step, now, answers)
+                    .ifPresent(reason -> differences.add(new Difference(true, reason)));
             projected = Projection.after(projected, plan, List.of(step));
         }
         return new PlanStaleness(differences.stream().distinct().toList());

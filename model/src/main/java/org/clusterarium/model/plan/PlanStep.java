@@ -195,7 +195,8 @@ public sealed interface PlanStep {
     record Detach(NodeId node, NodeId master) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.reversible(now -> now.remove(node), undo -> undo.follow(node, master));
+            return StepRule.reversible(now -> now.remove(node), undo -> undo.follow(node, master))
+                    .needs(StepRule.notPromoted(node, master));
         }
     }
 

@@ -21,7 +21,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What a plan takes for granted if it was made during a failure: which nodes are silent, and which are masters. Such a plan drops the data of some node, or goes on
+ * What a plan takes for granted if it was made during a failure or outside a cluster: which nodes are silent, and which are masters. Such a plan drops the data of some node, or goes on
  * without its consent. It must not run once those facts have changed, although its steps would still succeed.
  */
 public final class Premises {
@@ -30,15 +30,15 @@ public final class Premises {
 
     private Premises() {}
 
-    /** Whether a plan of this kind has premises: a node is silent, or servers outside a cluster have several masters. */
+    /** Whether a plan of this kind has premises: a node is silent, or the servers are outside a cluster. There, no slots keep a step from harming a master. */
     static boolean matter(PlanKind kind, ClusterPicture picture) {
         ClusterTopology topology = picture.topology();
         boolean hasSilentNode = topology.nodes().stream()
                 .filter(ClusterNode::isMember)
                 .anyMatch(node -> !picture.facts().containsKey(node.id()));
-        boolean hasRivals =
-                !topology.has(Capability.SHARDS) && topology.masters().size() > 1;
-        return KINDS.contains(kind) && !picture.facts().isEmpty() && (hasSilentNode || hasRivals);
+        return KINDS.contains(kind)
+                && !picture.facts().isEmpty()
+                && (hasSilentNode || !topology.has(Capability.SHARDS));
     }
 
     /** Describes a node with all that a plan takes for granted about it. */

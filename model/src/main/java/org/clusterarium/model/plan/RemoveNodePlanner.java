@@ -22,12 +22,13 @@ public final class RemoveNodePlanner {
     private RemoveNodePlanner() {}
 
     /**
-     * @throws RefusedException if the node is no member, is part of an unfinished move, owns slots and is dead, or no other master can take them
+     * @throws RefusedException if the node is no member, is part of an unfinished move, owns slots and is dead, or no other master can take them.
+     *     Also if it has the last copy of its shard's data
      */
     public static Plan plan(ClusterPicture picture, RemoveNodeRequest request) {
         ClusterNode leaving = picture.member(request.node());
         if (!picture.topology().has(Capability.BUS)) {
-            return detach(picture, leaving, request.shutdown());
+            return SoleSurvivor.requireUnharmed(detach(picture, leaving, request.shutdown()), picture);
         }
         boolean isAlive = leaving.isUsable();
         // FORGET clears the marks that name the node, and no one would look for the keys that have moved
@@ -63,7 +64,8 @@ public final class RemoveNodePlanner {
                 plan.add(new PlanStep.Shutdown(leaving.id()));
             }
         }
-        return plan.awaitAgreement(picture.topology().memberCount() - 1).build();
+        return SoleSurvivor.requireUnharmed(
+                plan.awaitAgreement(picture.topology().memberCount() - 1).build(), picture);
     }
 
     /**

@@ -17,7 +17,7 @@ public final class ReplicatePlanner {
     /**
      * @param master empty for the master that needs a replica most
      * @throws RefusedException if the node owns slots or keys, or follows this master already. Also if the master is not a reachable master, or if it is empty
-     *     and would replace the keys of another master
+     *     and would replace the last copy of keys
      */
     public static Plan plan(ClusterPicture picture, NodeId node, Optional<NodeId> master) {
         ClusterNode replica = picture.member(node);
@@ -43,16 +43,19 @@ public final class ReplicatePlanner {
             throw new RefusedException(PlanObstacle.FOLLOWS_ALREADY, followed);
         }
         long keys = picture.factsOf(node).keys();
+        boolean mayHaveLastCopy =
+                replica.isMaster() || SoleSurvivor.is(node, picture.topology(), picture.facts()::containsKey);
         if (!hasSlots
-                && replica.isMaster()
+                && mayHaveLastCopy
                 && keys > 0
                 && picture.factsOf(followed).isEmpty()) {
             throw new RefusedException(PlanObstacle.MASTER_IS_EMPTY, followed, node, keys);
         }
         picture.requireReachableMaster(replica.address(), followed);
-        return PlanBuilder.of(PlanKind.REPLICATE, picture)
+        Plan plan = PlanBuilder.of(PlanKind.REPLICATE, picture)
                 .add(new PlanStep.Replicate(node, followed))
                 .add(new PlanStep.AwaitReplica(node, followed))
                 .build();
+        return SoleSurvivor.requireUnharmed(plan, picture);
     }
 }

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -47,7 +48,7 @@ public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanne
     }
 
     /** Returns the first violated precondition; empty if the step fits the cluster. */
-    Optional<Reason> violation(ClusterTopology now) {
+    public Optional<Reason> violation(ClusterTopology now) {
         return needs.stream().flatMap(need -> need.violation(now).stream()).findFirst();
     }
 
@@ -82,6 +83,15 @@ public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanne
                         .isPresent()
                 ? Optional.empty()
                 : Optional.of(Reason.of(PlanObstacle.MASTER_GONE, node));
+    }
+
+    /** Outside a cluster, requires that a replica has not taken its master's place. A server that has only stopped following passes. */
+    static Precondition notPromoted(NodeId replica, NodeId master) {
+        return now -> now.node(replica)
+                .filter(ClusterNode::isMaster)
+                .filter(promoted -> !now.replicasOf(replica).isEmpty()
+                        || usableMaster(master).violation(now).isPresent())
+                .map(promoted -> Reason.of(PlanObstacle.ROLE_CHANGED, replica));
     }
 
     static Precondition replicaOf(NodeId replica, NodeId master) {

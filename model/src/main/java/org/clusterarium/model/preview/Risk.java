@@ -207,6 +207,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record KeysDropped(NodeId node, NodeId master, long keys, long mastersKeys) implements Risk {}
 
+    /** A removed server becomes a replica again. It has been a master meanwhile, and the sync deletes what clients have written there. */
+    @WireName("OwnWritesDropped")
+    @Rated(Level.HIGH)
+    record OwnWritesDropped(NodeId node, NodeId master) implements Risk {}
+
     /**
      * The master refuses every write, because too few replicas are left for its {@code min-replicas-to-write}.
      *

@@ -334,6 +334,13 @@ final class RiskAssessor {
     }
 
     private void assessKeys(PlanStep.Replicate replicate) {
+        boolean isReplica = picture.topology()
+                .node(replicate.node())
+                .filter(ClusterNode::isReplica)
+                .isPresent();
+        if (plan.kind() == PlanKind.UNDO && !isReplica && !picture.topology().has(Capability.SLOTS)) {
+            risks.add(new Risk.OwnWritesDropped(replicate.node(), replicate.master()));
+        }
         long keys = picture.factsOf(replicate.node()).keys();
         boolean isMaster = picture.topology()
                 .node(replicate.node())

@@ -352,4 +352,9 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
     public SlotSet markedSlots() {
         return SlotSet.union(nodes().stream().map(ClusterNode::markedSlots));
     }
+
+    /** Returns the master at the top of a node's chain of replication, or the node itself if it follows none. */
+    public NodeId topMaster(NodeId node) {
+        return mastersAbove(node).reduce(node, (below, above) -> above);
+    }
 }

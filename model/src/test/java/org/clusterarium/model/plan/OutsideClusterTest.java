@@ -191,6 +191,9 @@ class OutsideClusterTest {
                 RemoveNodePlanner.plan(picture(after), new RemoveNodeRequest(id(5), Measure.SLOTS, false, false));
         assertThat(removal.steps()).isEqualTo(leaving);
         assertThat(UndoPlanner.undo(removal, after).plan().steps()).isEqualTo(plan.steps());
+        assertThat(risks(PICTURE, UndoPlanner.undo(removal, after).plan()))
+                .first()
+                .isEqualTo(new Risk.OwnWritesDropped(id(5), MASTER));
     }
 
     @Test
@@ -368,5 +371,20 @@ class OutsideClusterTest {
                         Map.of(),
                         Map.of())))
                 .contains(new ReplicationFinding.ReplicaLinkDown(id(2), id(1)));
+    }
+
+    @Test
+    void theUndoOfANewReplicaDoesNotFitOnceItHasTakenOver() {
+        Plan undo = new Plan(
+                Plan.PlanKind.UNDO,
+                DeploymentIdentity.of(SERVERS),
+                List.of(),
+                List.of(new PlanStep.Detach(id(1), MASTER)));
+        ClusterTopology switched = SERVERS.with(
+                List.of(server(0, Optional.of(id(1))), server(1, Optional.empty()), server(2, Optional.of(id(1)))));
+
+        assertThat(PlanStaleness.of(undo, SERVERS, any -> true).isBlocking()).isFalse();
+        assertThat(PlanStaleness.of(undo, switched, any -> true).differences())
+                .containsExactly(new PlanStaleness.Difference(true, Reason.of(PlanObstacle.ROLE_CHANGED, id(1))));
     }
 }

@@ -258,7 +258,7 @@ class PlanPreviewTest {
         ClusterPicture mixed = picture(
                 Clusters.fresh(3, 0, 1),
                 SlotLoad.UNIFORM,
-                Map.of(id(1), running("valkey 9.1.2"), id(3), running("valkey 8.1.1")));
+                Map.of(id(0), running("valkey 8.1.1"), id(1), running("valkey 9.1.2"), id(3), running("valkey 8.1.1")));
         Plan away = ReplicatePlanner.plan(mixed, id(3), Optional.of(id(1)));
         assertThat(PlanPreview.of(away, mixed, MoveRates.DEFAULT).risks())
                 .contains(new Risk.CannotFollow(id(3), "Valkey 8.1.1", id(1), "Valkey 9.1.2"));

@@ -88,13 +88,16 @@ public final class PlanWords {
     private String why(Balance balance, MoveReason reason) {
         String measure = reason.cause() == MoveReason.Cause.DRAINED ? "" : "." + balance.measure();
         Optional<Balance.Load> source = balance.load(reason.source());
+        int has = source.map(load -> balance.percent(load.before())).orElse(0);
+        int share = source.map(load -> balance.percent(load.share())).orElse(0);
+        boolean isHiddenByRounding = reason.cause() == MoveReason.Cause.ABOVE_SHARE && has == share;
         return texts.get(
-                "why." + reason.cause() + measure,
+                isHiddenByRounding ? "why.slightlyAbove" : "why." + reason.cause() + measure,
                 names.apply(reason.source()),
                 Integer.toString(reason.slot()),
                 reason.percent(),
-                source.map(load -> balance.percent(load.before())).orElse(0),
-                source.map(load -> balance.percent(load.share())).orElse(0));
+                has,
+                share);
     }
 
     /** A master's share of the load before and after a plan, as "52 % → 34 % of the traffic"; empty if the plan balances only slots. */
@@ -213,6 +216,7 @@ public final class PlanWords {
                 new Object[] {step(step), version, newVersion};
             case Risk.ServerForgotten(var server, var master) -> of(nameAt(server), master);
             case Risk.SentinelForgotten(var sentinel, var master) -> of(nameAt(sentinel), master);
+            case Risk.OwnWritesDropped(var node, var master) -> of(node, master);
             case Risk.KeysDropped(var node, var master, var keys, var theirs) -> of(node, master, keys, theirs);
             case Risk.WritesStop(var master, var wanted, var passes) -> new Object[] {names.apply(master), wanted};
             case Risk.Setting(var effect, var option, var nodes) -> of(option, nodes);

@@ -19,6 +19,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -115,5 +116,27 @@ class PlanWordsTest {
 
         assertThat(words.risk(new Risk.CutOffSuccessor(NODE, NODE, 30))).contains(" 30 ");
         assertThat(words.risk(new Risk.CutOffSuccessor(NODE, NODE, 0))).doesNotContain("0");
+    }
+
+    @Test
+    void aSurplusBelowOnePercentIsNotGivenAsTwoEqualNumbers() {
+        NodeId other = new NodeId("c".repeat(40));
+        SlotMove move = new SlotMove(NODE, other, SlotSet.ofSlots(List.of(0)));
+        Balance balance = new Balance(
+                Measure.SLOTS,
+                List.of(new Balance.Load(NODE, 8193, 8192, 8192), new Balance.Load(other, 8191, 8192, 8192)),
+                List.of(new MoveReason(NODE, other, MoveReason.Cause.ABOVE_SHARE, 0, 0)));
+        Plan plan = new Plan(
+                PlanKind.REBALANCE,
+                new DeploymentIdentity(List.of(), 0, 0),
+                List.of(),
+                List.of(new PlanStep.MoveSlots(move)),
+                Optional.of(balance),
+                List.of());
+
+        assertThat(PlanWords.ofAddresses(ClusterTopology.EMPTY, Locale.ENGLISH)
+                        .why(plan, move)
+                        .orElseThrow())
+                .endsWith("has slightly more than its share of 50 %");
     }
 }

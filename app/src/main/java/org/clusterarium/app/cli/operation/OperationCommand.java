@@ -315,7 +315,9 @@ public abstract class OperationCommand extends ServerCommand {
 
     /** The question may have waited for long, and the answer holds only for what the preview showed. */
     private void requireUnchanged(Session session, PreviewedPlan planned) {
-        if (planned.plan().kind() != PlanKind.CREATE && planned.plan().kind() != PlanKind.BACKUP) {
+        if (planned.plan().kind() == PlanKind.CREATE) {
+            new Surveyed(session, planned.survey()).candidates().requireEmpty(planned.plan());
+        } else if (planned.plan().kind() != PlanKind.BACKUP) {
             Session now = session.refresh();
             Preflight.require(planned.plan(), now.views());
             planned.requireNoWorse(now.survey(measures()));

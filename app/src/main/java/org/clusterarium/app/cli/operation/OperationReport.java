@@ -300,7 +300,7 @@ final class OperationReport implements OperationListener {
     /** Names keys that a repair could not bring to their owner. Returns whether there are any. */
     private boolean warnAboutStrayKeys(Session session) {
         ClusterSurvey now = session.refresh().survey(Set.of(Measure.KEYS));
-        List<Finding> left = FixPlanner.strayKeys(now.observation(), now.holdings());
+        List<Finding> left = FixPlanner.keysLeft(now.observation(), now.holdings());
         FindingWords words = FindingWords.ofAddresses(now.picture().topology(), Locale.ENGLISH);
         left.forEach(finding -> console.warn(words.what(finding) + examples(finding, session) + "."
                 + FixHints.of(finding, List.of()).map(hint -> " " + hint + ".").orElse("")));

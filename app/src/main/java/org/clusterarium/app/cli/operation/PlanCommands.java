@@ -16,13 +16,8 @@ import org.clusterarium.app.engine.storage.PlanStore;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.Plan.PlannedNode;
-import org.clusterarium.model.plan.PlanObstacle;
-import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.NodeId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -113,15 +108,7 @@ public final class PlanCommands {
         /** Returns the plan. For a create plan, first checks that each server is still empty and has the planned node id, as there is no cluster to compare with. */
         private static Plan requireServersUnchanged(Surveyed cluster, Plan plan) {
             if (plan.kind() == PlanKind.CREATE) {
-                for (PlannedNode node : plan.nodes()) {
-                    NodeId id = cluster.candidates()
-                            .ask(cluster.session().gateway().routes().reachable(node.address()), NodeAddress::host)
-                            .id();
-                    if (!id.equals(node.id())) {
-                        throw new RefusedException(
-                                PlanObstacle.ANOTHER_NODE, node.address().hostAndPort());
-                    }
-                }
+                cluster.candidates().requireEmpty(plan);
             }
             return plan;
         }

@@ -224,11 +224,6 @@ public final class ServerCapabilities {
         return Optional.of(of(node).runId()).filter(id -> !id.isEmpty());
     }
 
-    /** Whether the node writes an append-only file; false if it was not asked. */
-    public boolean hasAof(NodeId node) {
-        return of(node).hasAof();
-    }
-
     /** The format in which the node sends keys. */
     public KeyFormat format(NodeId node) {
         return of(node).format();

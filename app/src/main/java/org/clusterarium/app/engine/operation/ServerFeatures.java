@@ -35,7 +35,6 @@ import org.clusterarium.model.preview.MoveRates;
  * @param nodeTimeoutMillis its {@code cluster-node-timeout}; {@link Long#MAX_VALUE} if not reported
  * @param refusals why it refuses writes, if it does
  * @param runId the {@code run_id} of its process; empty if not reported
- * @param hasAof whether it writes an append-only file, and so keeps its keys through a restart
  */
 public record ServerFeatures(
         KeyFormat format,
@@ -50,8 +49,7 @@ public record ServerFeatures(
         long keys,
         long nodeTimeoutMillis,
         Set<WriteObstacle> refusals,
-        String runId,
-        boolean hasAof) {
+        String runId) {
     /** Lists the function libraries; {@link #libraries} parses the reply. */
     public static final NodeCommand LIBRARIES = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
 
@@ -69,8 +67,7 @@ public record ServerFeatures(
             0,
             Long.MAX_VALUE,
             Set.of(),
-            "",
-            false);
+            "");
 
     /** Atomic slot migration sends large values as these commands. A target that has renamed one of them drops the keys. */
     private static final List<String> COPY_COMMANDS = List.of(
@@ -135,8 +132,7 @@ public record ServerFeatures(
                 WriteCheck.refusals(
                         ServerState.of(NodeInfo.of(info), false),
                         ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()))),
-                info.text("run_id").orElse(""),
-                info.number("aof_enabled").orElse(0) == 1);
+                info.text("run_id").orElse(""));
     }
 
     private static boolean lacksCopyCommand(NodeReply described) {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.testservers.Await;
@@ -16,8 +17,10 @@ import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A plan was saved during a failure, and the servers have changed before it is applied. */
+/** A plan was saved, and the servers have changed before it is applied. */
 @Tag("slow")
 class StalePlanTest {
     @TempDir
@@ -83,6 +86,80 @@ class StalePlanTest {
                             .items())
                     .hasSize(1);
         }
+    }
+
+    @Test
+    void aReplicaThatHasTakenOverIsNotShutDown() {
+        try (TestDeployment servers = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
+            RedisProcess replica = servers.server(1);
+            String seed = replica.address().hostAndPort();
+            String plan = save("cluster", "remove-node", seed, seed, "--shutdown");
+            replica.send("REPLICAOF", "NO", "ONE");
+            servers.send(
+                    0,
+                    "REPLICAOF",
+                    replica.address().host(),
+                    Integer.toString(replica.address().port()));
+
+            assertRefused(plan, servers.server(0).address().hostAndPort(), "has changed its role");
+            assertThat(replica.send("SET", "foo", "value").isOk()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLastReplicaOfAMasterThatHasDiedIsNotRemoved(boolean isCluster) {
+        try (TestDeployment servers = isCluster
+                ? TestDeployment.cluster(3, 1, "--cluster-replica-no-failover", "yes")
+                : TestDeployment.replicated(TestServer.REDIS_7, 1)) {
+            RedisProcess replica = servers.servers().getLast();
+            String seed = replica.address().hostAndPort();
+            String plan = save("cluster", "remove-node", seed, seed, "--shutdown");
+            masterOf(replica, servers).kill();
+
+            assertRefused(plan, seed, "the only server of its shard that answers");
+            Commands anew = new Commands(folder);
+            assertThat(anew.execute("cluster", "remove-node", seed, seed, "--shutdown", "--yes"))
+                    .isNotZero();
+            assertThat(anew.said()).contains("Let it take over").doesNotContain("Make a new plan");
+            assertThat(replica.ask("INFO")).contains("role:slave");
+        }
+    }
+
+    @Test
+    void theLastReplicaOfAMasterThatHasDiedKeepsItsShard() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-replica-no-failover", "yes")) {
+            RedisProcess replica = cluster.server(3);
+            RedisProcess master = masterOf(replica, cluster);
+            String seed = replica.address().hostAndPort();
+            String other = cluster.server(1).ask("CLUSTER", "MYID");
+            String plan = save("cluster", "replicate", seed, seed, "--master-id", other);
+            master.kill();
+
+            assertRefused(plan, seed, "the only server of its shard that answers");
+            assertThat(masterOf(replica, cluster)).isSameAs(master);
+        }
+    }
+
+    @Test
+    void aNewServerThatHasGotKeysMeanwhileKeepsThem() {
+        try (TestDeployment servers = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                TestDeployment alone = TestDeployment.replicated(TestServer.REDIS_7, 0)) {
+            String seed = servers.server(0).address().hostAndPort();
+            String plan = save("cluster", "add-node", alone.server(0).address().hostAndPort(), seed, "--replica");
+            alone.send(0, "SET", "foo", "value");
+
+            assertRefused(plan, seed, "is not empty (keys: 1)");
+            assertThat(alone.server(0).ask("INFO")).contains("role:master");
+        }
+    }
+
+    private static RedisProcess masterOf(RedisProcess replica, TestDeployment servers) {
+        int port = NodeInfo.parse(replica.ask("INFO")).masterAddress().port();
+        return servers.servers().stream()
+                .filter(server -> server.address().port() == port)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static NodeId killAndAwaitFailure(TestDeployment cluster, int victim) {

@@ -18,6 +18,7 @@ import org.clusterarium.model.check.SlotCheck;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.Agreement;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
@@ -63,6 +64,7 @@ public final class Preflight {
         if (!now.has(Capability.BUS)) {
             SentinelGuard.require(servers.gateway(), plan, now);
             SentinelGuard.requireNoSwitch(servers.gateway(), plan);
+            requireEmptyNewcomers(servers.gateway(), plan);
         }
         if (plan.steps().stream().anyMatch(PlanStep.OfSentinels.class::isInstance)
                 && !options.accepted().contains(PlanObstacle.SERVER_FORGOTTEN)) {
@@ -96,6 +98,20 @@ public final class Preflight {
             MoveRisks.requireNoStall(context);
         }
         return context;
+    }
+
+    /** A server outside a cluster accepts writes while the plan waits, and REPLICAOF would delete them. */
+    private static void requireEmptyNewcomers(ClusterGateway gateway, Plan plan) {
+        for (PlanStep step : plan.steps()) {
+            if (plan.kind() == PlanKind.ADD_NODE && step instanceof PlanStep.Replicate replicate) {
+                NodeAddress server = plan.node(replicate.node()).orElseThrow().address();
+                long keys = InfoReply.of(gateway.ask(server, NodeCommand.of("INFO", "keyspace")))
+                        .keys();
+                if (keys > 0) {
+                    throw new RefusedException(PlanObstacle.NOT_EMPTY, server.hostAndPort(), keys);
+                }
+            }
+        }
     }
 
     private static void requireNoRestart(ClusterGateway gateway, Plan plan, ClusterTopology now) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,14 +34,12 @@ import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,8 +56,7 @@ public final class OperationRun implements AutoCloseable {
     private final RunnerOptions options;
     private final RunProgress progress;
     private final Map<MoveCheck, Integer> openChecks = new LinkedHashMap<>();
-    /** The {@code run_id} that each target of a move had at the latest attempt. */
-    private final Map<NodeId, String> targetRunIds = new HashMap<>();
+    private final TargetRestarts restarts;
 
     private volatile OperationState state;
     private volatile @Nullable OperationRunner runner;
@@ -85,8 +81,10 @@ public final class OperationRun implements AutoCloseable {
             OperationState state,
             RunnerOptions options,
             OperationPace pace,
-            OperationListener listener) {
+            OperationListener listener,
+            long startedMillis) {
         this.context = context;
+        this.restarts = new TargetRestarts(context.gateway(), startedMillis);
         this.journal = journal;
         this.state = state;
         this.options = options;
@@ -114,7 +112,13 @@ public final class OperationRun implements AutoCloseable {
         ServerCapabilities capabilities = asked.capabilities();
         Operation operation = OperationJournals.prepare(plan, now, capabilities.slotsPerStep());
         OperationRun run = new OperationRun(
-                context, journals.begin(operation), OperationState.of(operation), options, pace, listener);
+                context,
+                journals.begin(operation),
+                OperationState.of(operation),
+                options,
+                pace,
+                listener,
+                System.currentTimeMillis());
         run.preflightCapabilities = capabilities;
         run.progress.movesWith(capabilities);
         run.slowerMoveRisk = Rights.slowerMoveRisk(asked);
@@ -134,7 +138,13 @@ public final class OperationRun implements AutoCloseable {
         try {
             OperationState state = JournalFile.read(path).state();
             OperationRun run = new OperationRun(
-                    context, journal, state, options, pace.isLimited() ? pace : state.pace(), listener);
+                    context,
+                    journal,
+                    state,
+                    options,
+                    pace.isLimited() ? pace : state.pace(),
+                    listener,
+                    JournalFile.startedMillis(path));
             List<OperationStep> begun = state.steps(StepStatus.BEGUN);
             // interrupted moves cannot be verified: the names and counts of their keys were lost with the process
             begun.stream()
@@ -256,6 +266,9 @@ public final class OperationRun implements AutoCloseable {
             unfinished(now).markInheritedCopies();
             recovery.steps().forEach(advice -> doubtPartialForget(advice, now));
         }
+        restarts.find(state.operation(), now)
+                .forEach(
+                        (target, step) -> markUnverified(step, Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target)));
         return attempt(next, one -> one.resume(recovery));
     }
 
@@ -322,23 +335,8 @@ public final class OperationRun implements AutoCloseable {
         return new UnfinishedWork(context.gateway(), state, now);
     }
 
-    /** The checks of earlier attempts prove nothing about a target that has restarted without an AOF. Nor did they count the keys of slots that were still open. */
-    private void doubtRestartedTargets(ServerCapabilities capabilities) {
-        for (OperationStep step : state.operation().steps()) {
-            Optional<NodeId> target = step.move().map(SlotMove::target);
-            Optional<String> runId = target.flatMap(capabilities::runId);
-            if (target.isEmpty() || runId.isEmpty()) {
-                continue;
-            }
-            String earlier = targetRunIds.put(target.get(), runId.get());
-            if (earlier != null && !earlier.equals(runId.get()) && !capabilities.hasAof(target.get())) {
-                markUnverified(step.number(), Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target.get()));
-            }
-        }
-    }
-
     private Attempt attempt(StepContext steps, Starter go) {
-        doubtRestartedTargets(steps.capabilities());
+        restarts.remember(state.operation().plan(), steps.capabilities());
         OperationRunner one = new OperationRunner(steps, journal, state, progress, openChecks);
         // the runner reads its inbox only after the first steps have begun
         steps.throttle().pace(pace, System.nanoTime());

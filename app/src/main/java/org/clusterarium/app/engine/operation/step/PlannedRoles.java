@@ -14,12 +14,14 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SoleSurvivor;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Checks during a maintenance that the servers still have the roles that its plan expects. The plan waits for a person, and a failover can happen meanwhile.
- * Its next steps would then hand a master over, or make the new master copy the old one.
+ * Checks during an operation that the servers still have the roles that its plan expects. A master can die or be replaced while the plan waits.
+ * Its next steps would then stop the new master, make it copy the old one, or empty the last replica.
  */
 final class PlannedRoles {
     private static final List<NodeCommand> QUESTIONS = List.of(StepIo.INFO, NodeCommand.of("INFO", "commandstats"));
@@ -45,6 +47,21 @@ final class PlannedRoles {
                 deadline.retry(Reason.of(PlanObstacle.ROLE_CHANGED, node));
             }
         }
+    }
+
+    /**
+     * @param view of the node that the step empties; other nodes may have forgotten it
+     * @throws RefusedException if the rest of that node's shard has fallen silent
+     */
+    void requireOtherCopy(PlanStep step, ClusterTopology view) {
+        SoleSurvivor.harmedBy(context.plan().kind(), step, view, this::answers).ifPresent(why -> {
+            throw new RefusedException(why);
+        });
+    }
+
+    private boolean answers(NodeId node) {
+        return context.routes().knows(node)
+                && io.ask(node, NodeCommand.of("PING")).answered();
     }
 
     private boolean isServing(NodeId node) {
@@ -147,7 +164,7 @@ final class PlannedRoles {
 
     /** The master of a server's shard when the operation began. */
     private NodeId firstMaster(NodeId node) {
-        return context.before().mastersAbove(node).reduce(node, (below, above) -> above);
+        return context.before().topMaster(node);
     }
 
     private List<NodeReply> ask(NodeId node, List<NodeCommand> commands) {

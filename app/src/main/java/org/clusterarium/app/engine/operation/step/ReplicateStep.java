@@ -31,7 +31,9 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
 
     @Override
     public void run(StepIo io) {
-        if (!context.isCluster()) {
+        if (context.isCluster()) {
+            new PlannedRoles(io).requireOtherCopy(step, io.view(step.node()));
+        } else {
             new PlannedRoles(io).requireSafe(step);
         }
         Deadline deadline = io.deadline(TIMEOUT);

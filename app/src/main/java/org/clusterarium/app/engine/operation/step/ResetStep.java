@@ -35,7 +35,9 @@ record ResetStep(PlanStep.Reset step) implements Step {
 
     @Override
     public void run(StepIo io) {
-        if (view(io).filter(view -> needsReset(view, io.context())).isPresent()) {
+        Optional<ClusterTopology> member = view(io).filter(view -> needsReset(view, io.context()));
+        if (member.isPresent()) {
+            new PlannedRoles(io).requireOtherCopy(step, member.get());
             io.require(
                     step.node(),
                     PlanObstacle.NOT_RESET,

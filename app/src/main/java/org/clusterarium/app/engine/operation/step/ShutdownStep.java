@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
+import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -21,6 +22,11 @@ record ShutdownStep(PlanStep.Shutdown step) implements Step {
 
     @Override
     public void run(StepIo io) {
+        if (io.context().plan().steps().stream()
+                .noneMatch(earlier -> earlier instanceof PlanStep.Detach || earlier instanceof PlanStep.Reset)) {
+            // it is still a replica of the deployment, and Sentinels may have promoted it during earlier steps
+            new PlannedRoles(io).requireNoMaster(List.of(step.node()));
+        }
         Deadline deadline = io.deadline(TIMEOUT);
         NodeReply reply = io.ask(step.node(), NodeCommand.of("SHUTDOWN"));
         // a server that ends closes the connection without a reply

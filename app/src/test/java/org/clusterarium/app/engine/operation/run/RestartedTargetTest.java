@@ -32,32 +32,42 @@ class RestartedTargetTest {
     void theMoveIsNotCalledVerified(@TempDir Path folder) {
         try (TestDeployment cluster = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "600000");
                 RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
-            for (int i = 0; i < 2_000; i++) {
-                cluster.send(0, "SET", "key" + i, "value");
-            }
+            NodeId target = pauseMove(cluster, session, 0);
+            restartTarget(cluster);
             Operations operations = session.operations().orElseThrow();
-            NodeId target = new NodeId(cluster.send(1, "CLUSTER", "MYID").exact());
-            Plan plan = ReshardPlanner.plan(
-                    done(operations.inspection().survey(Set.of())).picture(),
-                    new ReshardRequest.Chosen(target, SlotSet.of(new SlotRange(0, 2_999))));
-            session.switchMode(ConnectionMode.OPERATE, "");
-            done(operations.start(plan, new OperationPace(20)));
-            Await.until(
-                    "some keys have moved", () -> TestOperations.now(operations).movedKeys() > 0);
-            operations.pause();
-            TestOperations.awaitPhase(operations, OperationPhase.PAUSED);
-
-            cluster.server(1).kill();
-            cluster.server(1).startAgain();
-            Await.until(
-                    "it serves again",
-                    () -> cluster.server(1).ask("CLUSTER", "INFO").contains("cluster_state:ok"));
             operations.setPace(OperationPace.FULL);
             operations.resume();
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
             assertThat(TestOperations.now(operations).state().unverifiedReasons())
                     .containsExactly(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aLaterSessionNoticesTheRestartToo(@TempDir Path folder) {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "600000")) {
+            NodeId target;
+            try (RemoteSession first = TestOperations.open(folder, cluster.addresses())) {
+                target = pauseMove(cluster, first, 60);
+            }
+            restartTarget(cluster);
+            try (RemoteSession later = TestOperations.open(folder, cluster.addresses())) {
+                later.switchMode(ConnectionMode.OPERATE, "");
+                Operations operations = later.operations().orElseThrow();
+                done(operations.resumeUnfinished(
+                        done(operations.unfinished())
+                                .getFirst()
+                                .state()
+                                .operation()
+                                .id(),
+                        new OperationPace(100_000)));
+                TestOperations.awaitPhase(operations, OperationPhase.DONE);
+
+                assertThat(TestOperations.now(operations).state().unverifiedReasons())
+                        .containsExactly(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+            }
         }
     }
 
@@ -93,5 +103,32 @@ class RestartedTargetTest {
             assertThat(TestOperations.now(operations).state().unverifiedReasons())
                     .contains(Reason.of(PlanObstacle.CHECK_NOT_FORGOTTEN, dead, leaving));
         }
+    }
+
+    /** Moves 20 keys a second, and pauses after more than so many. Returns the target. */
+    private static NodeId pauseMove(TestDeployment cluster, RemoteSession session, int keys) {
+        for (int i = 0; i < 2_000; i++) {
+            cluster.send(0, "SET", "key" + i, "value");
+        }
+        Operations operations = session.operations().orElseThrow();
+        NodeId target = new NodeId(cluster.send(1, "CLUSTER", "MYID").exact());
+        Plan plan = ReshardPlanner.plan(
+                done(operations.inspection().survey(Set.of())).picture(),
+                new ReshardRequest.Chosen(target, SlotSet.of(new SlotRange(0, 2_999))));
+        session.switchMode(ConnectionMode.OPERATE, "");
+        done(operations.start(plan, new OperationPace(20)));
+        Await.until("some keys have moved", () -> TestOperations.now(operations).movedKeys() > keys);
+        operations.pause();
+        TestOperations.awaitPhase(operations, OperationPhase.PAUSED);
+
+        return target;
+    }
+
+    private static void restartTarget(TestDeployment cluster) {
+        cluster.server(1).kill();
+        cluster.server(1).startAgain();
+        Await.until(
+                "it serves again",
+                () -> cluster.server(1).ask("CLUSTER", "INFO").contains("cluster_state:ok"));
     }
 }
