@@ -41,7 +41,8 @@ public enum PlanObstacle {
     NO_HEIR("No replica of {0} can take over. It must be reachable, connected to its master, and allowed to take over"),
     NOT_ITS_REPLICA("Not a replica of {0}: {1}"),
     REPLICA_UNREACHABLE("The replica is not reachable: {0}"),
-    LINK_DOWN("The replica is not connected to its master, so they cannot agree on a failover: {0}"),
+    LINK_DOWN(
+            "The replica is not connected to its master, so they cannot agree on a failover: {0}. Wait for the sync, or stop a master that has lost its keys"),
     NO_MAJORITY(
             "Only {0} of {1} masters can vote, which is not a majority. The replica could only take over without a vote"),
     ALREADY_MEMBER("The node is already in the cluster: {0}"),
@@ -391,7 +392,7 @@ public enum PlanObstacle {
     MASTER_IS_EMPTY("{0} has no keys, so {1} would delete all its {2}. Let {0} follow {1} instead, or empty {1} first"),
     LOST_NODE_ANSWERS("{0} answers again, but this plan was made while it was down"),
     LAST_COPY(
-            "{0} is the only server of its shard that answers, and its data would be lost. Let it take over, or start its master"),
+            "{0} may have the last copy of its keys. Let it take over first. If its master runs without keys, stop that master at once"),
     ROLE_CHANGED("{0} has changed its role since the plan was made"),
     KEYS_SINCE("{0} was empty when the plan was made. It has keys now, which the plan would delete"),
     EMPTIED_SINCE("{0} has lost all its keys since the plan was made"),

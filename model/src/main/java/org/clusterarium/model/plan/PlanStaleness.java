@@ -55,7 +55,8 @@ public record PlanStaleness(List<Difference> differences) {
         for (PlanStep step : plan.steps()) {
             step.rule().violation(projected).ifPresent(reason -> differences.add(new Difference(true, reason)));
             // not the projection: it no longer lists a forgotten node at its reset
-            SoleSurvivor.harmedBy(plan.kind(), step, now, answers)
+            SoleSurvivor.harmedBy(
+                            plan.kind(), step, now, node -> answers.test(node) ? Optional.of(0L) : Optional.empty())
                     .ifPresent(reason -> differences.add(new Difference(true, reason)));
             projected = Projection.after(projected, plan, List.of(step));
         }

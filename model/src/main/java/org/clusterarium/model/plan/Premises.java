@@ -26,7 +26,7 @@ import org.clusterarium.model.topology.SlotSet;
  */
 public final class Premises {
     private static final Set<PlanKind> KINDS =
-            EnumSet.of(PlanKind.FIX, PlanKind.FAILOVER, PlanKind.REPLICATE, PlanKind.REMOVE_NODE);
+            EnumSet.of(PlanKind.FIX, PlanKind.FAILOVER, PlanKind.REPLICATE, PlanKind.ADD_NODE, PlanKind.REMOVE_NODE);
 
     private Premises() {}
 
@@ -36,9 +36,11 @@ public final class Premises {
         boolean hasSilentNode = topology.nodes().stream()
                 .filter(ClusterNode::isMember)
                 .anyMatch(node -> !picture.facts().containsKey(node.id()));
+        // a node that joins a cluster takes nothing from a silent one
+        boolean countsOnSilence = hasSilentNode && kind != PlanKind.ADD_NODE;
         return KINDS.contains(kind)
                 && !picture.facts().isEmpty()
-                && (hasSilentNode || !topology.has(Capability.SHARDS));
+                && (countsOnSilence || !topology.has(Capability.SHARDS));
     }
 
     /** Describes a node with all that a plan takes for granted about it. */

@@ -43,8 +43,7 @@ public final class ReplicatePlanner {
             throw new RefusedException(PlanObstacle.FOLLOWS_ALREADY, followed);
         }
         long keys = picture.factsOf(node).keys();
-        boolean mayHaveLastCopy =
-                replica.isMaster() || SoleSurvivor.is(node, picture.topology(), picture.facts()::containsKey);
+        boolean mayHaveLastCopy = replica.isMaster() || SoleSurvivor.is(node, picture);
         if (!hasSlots
                 && mayHaveLastCopy
                 && keys > 0

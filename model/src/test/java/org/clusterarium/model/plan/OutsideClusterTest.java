@@ -2,6 +2,7 @@ package org.clusterarium.model.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.model.plan.Clusters.id;
 
 import java.util.HashMap;
@@ -386,5 +387,22 @@ class OutsideClusterTest {
         assertThat(PlanStaleness.of(undo, SERVERS, any -> true).isBlocking()).isFalse();
         assertThat(PlanStaleness.of(undo, switched, any -> true).differences())
                 .containsExactly(new PlanStaleness.Difference(true, Reason.of(PlanObstacle.ROLE_CHANGED, id(1))));
+    }
+
+    @Test
+    void theOnlyReplicaWithKeysIsNotShutDown() {
+        ServerState empty = ServerStates.state(0, 1_000, 0, 0, true);
+        ClusterPicture emptied = new ClusterPicture(
+                SERVERS, Map.of(), Map.of(MASTER, empty, id(1), facts(1), id(2), empty), SlotFigures.UNKNOWN);
+
+        assertThatThrownBy(
+                        () -> RemoveNodePlanner.plan(emptied, new RemoveNodeRequest(id(1), Measure.SLOTS, false, true)))
+                .hasMessageContaining("may have the last copy");
+        assertThat(RemoveNodePlanner.plan(emptied, new RemoveNodeRequest(id(1), Measure.SLOTS, false, false))
+                        .steps())
+                .containsExactly(new PlanStep.Detach(id(1), MASTER));
+        assertThat(RemoveNodePlanner.plan(emptied, new RemoveNodeRequest(id(2), Measure.SLOTS, false, true))
+                        .steps())
+                .contains(new PlanStep.Shutdown(id(2)));
     }
 }

@@ -319,6 +319,12 @@ public abstract class OperationCommand extends ServerCommand {
             new Surveyed(session, planned.survey()).candidates().requireEmpty(planned.plan());
         } else if (planned.plan().kind() != PlanKind.BACKUP) {
             Session now = session.refresh();
+            // the connection to a server that has restarted needs a moment
+            long deadline = System.nanoTime() + Session.SETTLING_NANOS;
+            while (!now.addresses().containsAll(session.addresses()) && System.nanoTime() < deadline) {
+                LockSupport.parkNanos(Session.POLL_NANOS);
+                now = session.refresh();
+            }
             Preflight.require(planned.plan(), now.views());
             planned.requireNoWorse(now.survey(measures()));
         }

@@ -29,6 +29,7 @@ import org.clusterarium.model.operation.Remedy;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.text.KeyName;
@@ -246,6 +247,9 @@ final class OperationReport implements OperationListener {
                 .anyMatch(reason ->
                         reason.what() == PlanObstacle.ROLE_CHANGED || reason.what() == PlanObstacle.EMPTIED_SINCE)) {
             return "To end the operation, run clusterarium cluster resume HOST:PORT --leave. When cluster check finds no outage, make a new plan for the rest.";
+        }
+        if (state.operation().plan().kind() == PlanKind.UNDO && !state.hasChangedNothing()) {
+            return "To continue the rollback, run clusterarium cluster resume HOST:PORT; to end it as it stands, add --leave.";
         }
         return state.hasChangedNothing()
                 ? "Nothing was changed."

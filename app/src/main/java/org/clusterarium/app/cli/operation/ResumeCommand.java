@@ -21,12 +21,14 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.views.words.PlanWords;
@@ -102,7 +104,7 @@ public final class ResumeCommand extends ServerCommand {
         }
         if (dryRun) {
             Recovery recovery = RecoveryAdvisor.advise(OperationRun.left(path), views);
-            warnAboutIrreversibleSteps(recovery, now);
+            warnAboutIrreversibleSteps(recovery, OperationRun.left(path), now);
             new PlanReport(console, recovery.requireRollBack(), now).steps();
             return recovery.requireRollBack().isEmpty() ? 0 : 1;
         }
@@ -150,7 +152,7 @@ public final class ResumeCommand extends ServerCommand {
     private int rollBack(Session session, OperationRun run, List<NodeView> views) throws IOException {
         ClusterTopology now = MergedView.of(views);
         Recovery recovery = run.recovery(views);
-        warnAboutIrreversibleSteps(recovery, now);
+        warnAboutIrreversibleSteps(recovery, run.state(), now);
         if (recovery.requireRollBack().isEmpty()) {
             return leave(run, views);
         }
@@ -164,9 +166,13 @@ public final class ResumeCommand extends ServerCommand {
         }
     }
 
-    private void warnAboutIrreversibleSteps(Recovery recovery, ClusterTopology now) {
+    private void warnAboutIrreversibleSteps(Recovery recovery, OperationState state, ClusterTopology now) {
         PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
-        recovery.irreversible().forEach(lost -> console.warn("no way back: " + words.step(lost)));
+        for (PlanStep step : recovery.irreversible()) {
+            boolean isOfOperation = state.operation().steps().stream()
+                    .anyMatch(own -> own.step().equals(step));
+            console.warn((isOfOperation ? "no way back: " : "the rollback cannot do this now: ") + words.step(step));
+        }
     }
 
     /** Which versions the servers of a deployment run. A plan changes roles, never versions. */

@@ -117,7 +117,7 @@ class StalePlanTest {
             String plan = save("cluster", "remove-node", seed, seed, "--shutdown");
             masterOf(replica, servers).kill();
 
-            assertRefused(plan, seed, "the only server of its shard that answers");
+            assertRefused(plan, seed, "may have the last copy");
             Commands anew = new Commands(folder);
             assertThat(anew.execute("cluster", "remove-node", seed, seed, "--shutdown", "--yes"))
                     .isNotZero();
@@ -136,7 +136,7 @@ class StalePlanTest {
             String plan = save("cluster", "replicate", seed, seed, "--master-id", other);
             master.kill();
 
-            assertRefused(plan, seed, "the only server of its shard that answers");
+            assertRefused(plan, seed, "may have the last copy");
             assertThat(masterOf(replica, cluster)).isSameAs(master);
         }
     }

@@ -51,17 +51,20 @@ final class PlannedRoles {
 
     /**
      * @param view of the node that the step empties; other nodes may have forgotten it
-     * @throws RefusedException if the rest of that node's shard has fallen silent
+     * @throws RefusedException if the rest of that node's shard is silent or empty
      */
     void requireOtherCopy(PlanStep step, ClusterTopology view) {
-        SoleSurvivor.harmedBy(context.plan().kind(), step, view, this::answers).ifPresent(why -> {
+        SoleSurvivor.harmedBy(context.plan().kind(), step, view, this::keys).ifPresent(why -> {
             throw new RefusedException(why);
         });
     }
 
-    private boolean answers(NodeId node) {
-        return context.routes().knows(node)
-                && io.ask(node, NodeCommand.of("PING")).answered();
+    private Optional<Long> keys(NodeId node) {
+        return Optional.of(node)
+                .filter(context.routes()::knows)
+                .map(known -> io.ask(known, StepIo.INFO))
+                .filter(NodeReply::answered)
+                .map(reply -> InfoReply.of(reply).keys());
     }
 
     private boolean isServing(NodeId node) {
