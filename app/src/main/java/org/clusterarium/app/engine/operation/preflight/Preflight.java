@@ -17,6 +17,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.SlotCheck;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Agreement;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
@@ -64,7 +65,7 @@ public final class Preflight {
         if (!now.has(Capability.BUS)) {
             SentinelGuard.require(servers.gateway(), plan, now);
             SentinelGuard.requireNoSwitch(servers.gateway(), plan);
-            requireEmptyNewcomers(servers.gateway(), plan);
+            requireNoKeysDropped(servers.gateway(), plan);
         }
         if (plan.steps().stream().anyMatch(PlanStep.OfSentinels.class::isInstance)
                 && !options.accepted().contains(PlanObstacle.SERVER_FORGOTTEN)) {
@@ -100,18 +101,32 @@ public final class Preflight {
         return context;
     }
 
-    /** A server outside a cluster accepts writes while the plan waits, and REPLICAOF would delete them. */
-    private static void requireEmptyNewcomers(ClusterGateway gateway, Plan plan) {
+    /** REPLICAOF deletes the keys of a server. A new one may have got keys while the plan waited, and a removed one may have the last copy by now. */
+    private static void requireNoKeysDropped(ClusterGateway gateway, Plan plan) {
         for (PlanStep step : plan.steps()) {
-            if (plan.kind() == PlanKind.ADD_NODE && step instanceof PlanStep.Replicate replicate) {
-                NodeAddress server = plan.node(replicate.node()).orElseThrow().address();
-                long keys = InfoReply.of(gateway.ask(server, NodeCommand.of("INFO", "keyspace")))
-                        .keys();
-                if (keys > 0) {
+            if (step instanceof PlanStep.Replicate(var node, var master)
+                    && (plan.kind() == PlanKind.ADD_NODE || plan.kind() == PlanKind.UNDO)) {
+                NodeAddress server = plan.node(node).orElseThrow().address();
+                long keys = keys(gateway, server);
+                if (keys > 0 && plan.kind() == PlanKind.ADD_NODE) {
                     throw new RefusedException(PlanObstacle.NOT_EMPTY, server.hostAndPort(), keys);
+                } else if (keys > 0
+                        && plan.node(master)
+                                .filter(followed -> keys(gateway, followed.address()) == 0)
+                                .isPresent()) {
+                    throw new RefusedException(PlanObstacle.MASTER_IS_EMPTY, master, server.hostAndPort(), keys);
                 }
             }
         }
+    }
+
+    private static long keys(ClusterGateway gateway, NodeAddress server) {
+        List<NodeReply> replies = ServerQuery.send(gateway, server, List.of(NodeCommand.of("INFO", "keyspace")))
+                .toCompletableFuture()
+                .join();
+        return InfoReply.of(ServerQuery.requireAnswers(server.hostAndPort(), replies)
+                        .getFirst())
+                .keys();
     }
 
     private static void requireNoRestart(ClusterGateway gateway, Plan plan, ClusterTopology now) {

@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.operation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.app.engine.operation.run.TestOperations.done;
 
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class RemovedReplicaTest {
     private Path folder;
 
     @Test
-    void undoMakesADetachedServerAReplicaAgain() {
+    void undoMakesADetachedServerAReplicaAgainUnlessOnlyItHasKeys() {
         try (TestDeployment servers = TestDeployment.replicated(TestServer.REDIS_7, 1);
                 RemoteSession session =
                         TestOperations.open(folder, List.of(servers.server(0).address()))) {
@@ -48,13 +49,15 @@ class RemovedReplicaTest {
             assertThat(servers.server(1).ask("INFO")).contains("role:master");
 
             ClusterSurvey now = done(operations.inspection().survey(Set.of()));
-            TestOperations.run(
-                    operations,
-                    Rollbacks.plan(
-                            TestOperations.now(operations).state(),
-                            now.picture(),
-                            now.observation().views(),
-                            false));
+            Plan undo = Rollbacks.plan(
+                    TestOperations.now(operations).state(),
+                    now.picture(),
+                    now.observation().views(),
+                    false);
+            servers.send(1, "SET", "bar", "value");
+            assertThatThrownBy(() -> TestOperations.run(operations, undo)).hasMessageContaining("has no keys");
+            servers.send(0, "SET", "bar", "value");
+            TestOperations.run(operations, undo);
 
             assertThat(servers.server(1).ask("INFO")).contains("master_link_status:up");
         }
