@@ -128,9 +128,7 @@ public final class RecoveryAdvisor {
             if (step.step() instanceof PlanStep.Meet meet) {
                 met.addAll(List.of(meet.node(), meet.other()));
                 steps.add(meet);
-            } else if (step.step() instanceof PlanStep.Forget
-                    || step.step() instanceof PlanStep.Detach detach
-                            && !done.contains(new PlanStep.Shutdown(detach.node()))) {
+            } else if (step.step() instanceof PlanStep.Forget || isDetachedToRunOn(step.step())) {
                 steps.add(step.step());
             }
         }
@@ -140,6 +138,12 @@ public final class RecoveryAdvisor {
                         .filter(node -> met.contains(node.id())
                                 || operation.before().node(node.id()).isPresent())
                         .toList());
+    }
+
+    /** Only such a server can rejoin. Its removal is complete, so the user sees a preview of the undo, which warns of the writes that it drops. */
+    private boolean isDetachedToRunOn(PlanStep step) {
+        return step instanceof PlanStep.Detach detach
+                && !operation.plan().steps().contains(new PlanStep.Shutdown(detach.node()));
     }
 
     /** Revises the advice in step order: a step may depend on earlier steps, or find a different cluster than it was planned for. */
