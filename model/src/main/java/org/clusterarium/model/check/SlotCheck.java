@@ -1,7 +1,6 @@
 package org.clusterarium.model.check;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -158,19 +157,19 @@ public final class SlotCheck {
 
         /** Slots with more than one owner, by owners. */
         Map<List<NodeId>, SlotSet> shared() {
-            SlotSet taken = SlotSet.EMPTY;
-            SlotSet shared = SlotSet.EMPTY;
-            for (SlotSet slots : owned.values()) {
-                shared = shared.plus(taken.and(slots));
-                taken = taken.plus(slots);
+            Map<List<NodeId>, SlotSet> byOwners = new TreeMap<>(Comparator.comparing(List::toString));
+            SlotSet left = SlotSet.inSeveral(owned.values());
+            // not slot by slot: during a failover, the views differ about thousands
+            while (!left.isEmpty()) {
+                int slot = left.lowest();
+                SlotSet alike = left;
+                for (SlotSet slots : owned.values()) {
+                    alike = slots.contains(slot) ? alike.and(slots) : alike.minus(slots);
+                }
+                byOwners.put(owners(slot), alike);
+                left = left.minus(alike);
             }
-            Map<List<NodeId>, BitSet> byOwners = new TreeMap<>(Comparator.comparing(List::toString));
-            shared.stream()
-                    .forEach(slot -> byOwners.computeIfAbsent(owners(slot), key -> new BitSet())
-                            .set(slot));
-            Map<List<NodeId>, SlotSet> sets = new LinkedHashMap<>();
-            byOwners.forEach((owners, slots) -> sets.put(owners, SlotSet.ofBits(slots)));
-            return sets;
+            return byOwners;
         }
 
         private List<NodeId> owners(int slot) {
