@@ -20,7 +20,7 @@ class SimulationSpeedBenchmark {
     /** The last commit before simulations were made faster. */
     private static final String EARLIER = "748590c";
 
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = Integer.getInteger("bench.rounds", 3);
     /** Runs of a process: the first with its start and all compiling, the last when everything is compiled. */
     private static final int RUNS = 7;
 
