@@ -8,6 +8,8 @@ class Course {
   /** @param content as app/page/LessonPage writes it */
   constructor(content) {
     this.content = content;
+    // a lesson without a translation has its pages only once in the file
+    if (!content.zh.pages.length) content.zh.pages = content.en.pages;
     this.forget();
     document.body.classList.add('lesson');
     $('lesson').hidden = false;

@@ -99,11 +99,15 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
 
     private Version version(Locale language, Optional<LessonPage> next) {
         Lesson lesson = in(language);
+        // without a translation, the script shows the same pages in both languages, so that no image is in the file
+        // twice
+        List<Lesson.Page> pages =
+                language.equals(Locale.ENGLISH) || !lesson.equals(english) ? lesson.pages() : List.of();
         return new Version(
                 lesson.title(),
                 LessonGallery.file(language),
                 next.map(one -> new Link(one.in(language).title(), LessonGallery.link(one, language))),
-                lesson.pages().stream()
+                pages.stream()
                         .map(page -> new Page(
                                 page.title(),
                                 page.blocks().stream().map(this::block).toList()))

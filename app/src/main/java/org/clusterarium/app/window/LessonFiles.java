@@ -14,6 +14,7 @@ import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.page.LessonFolder;
 import org.clusterarium.model.lesson.ExperimentProblem;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.views.lesson.ExperimentWords;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonReader;
 import org.clusterarium.views.lesson.LessonView;
@@ -33,7 +34,7 @@ final class LessonFiles extends WindowFiles {
     /** The lesson as it was last read from the watched file. Belongs to the window's thread. */
     private Optional<Lesson> opened = Optional.empty();
 
-    /** @param picture of the window now, as PNG; called on a thread that may wait for it */
+    /** @param picture of the lab now, as PNG; called on a thread that may wait for it */
     LessonFiles(WindowViewModel window, FileDialogs dialogs, Supplier<byte[]> picture) {
         super(window, dialogs);
         this.picture = picture;
@@ -97,9 +98,7 @@ final class LessonFiles extends WindowFiles {
             });
             return true;
         } catch (ExperimentProblem wrong) {
-            String what = Messages.of(
-                            LessonView.class, "Lesson", window.language().get())
-                    .get("problem", Integer.toString(wrong.line()), String.valueOf(wrong.getMessage()));
+            String what = new ExperimentWords(window.language().get()).problem(wrong);
             if (isFirst) {
                 tell(what);
             } else {

@@ -215,6 +215,17 @@ final class WindowHost {
         });
     }
 
+    /** Shows the topology in place of any other page, and returns a picture of the window. */
+    WritableImage pictureOfTopology() {
+        window().onWindowThread(() -> {
+            view.run("show.topology");
+            // a canvas needs its size and colours before it draws
+            view.applyCss();
+            view.layout();
+        });
+        return picture();
+    }
+
     /** Draws a recording as slides, in the theme and language of the window. */
     LongFunction<Image> slides(Deployment recording) {
         Slide slide = onWindowThread(() ->

@@ -150,7 +150,7 @@ final class WindowJob {
                 new RecordingFiles(window, dialogs),
                 new PlanFiles(window, dialogs),
                 new SimulationFiles(window, dialogs),
-                new LessonFiles(window, dialogs, () -> FramePng.bytes(host.picture())));
+                new LessonFiles(window, dialogs, () -> FramePng.bytes(host.pictureOfTopology())));
         // the last one installed gets dropped files first
         List<WindowFiles> files = openers.and(
                 new WebPageFiles(window, dialogs, host.namesQuestion()),

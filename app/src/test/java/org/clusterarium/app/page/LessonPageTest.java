@@ -166,6 +166,17 @@ class LessonPageTest {
     }
 
     @Test
+    void aLessonWithoutATranslationIsInItsPageOnce() throws IOException {
+        LessonPage page = own("once", "# Title\n## Page\nWhere is my cart?\n");
+
+        assertThat(new String(page.html(WebPage.Kind.WASM, Optional.empty()), StandardCharsets.UTF_8))
+                .containsOnlyOnce("Where is my cart?");
+        assertThat(play(page, Browser.CHROMIUM, WebPage.Kind.WASM))
+                .hasSize(2)
+                .allMatch(text -> text.contains("Where is my cart?"));
+    }
+
+    @Test
     void noPageReplacesAnother() {
         LessonGallery gallery = new LessonGallery(List.of(own("Index", "# Title\n## Page\n")));
 

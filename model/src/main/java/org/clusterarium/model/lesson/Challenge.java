@@ -88,14 +88,14 @@ public record Challenge(OptionalInt moves, List<String> allowed, List<Check> che
             number++;
         }
         if (checks.isEmpty() || !steps.isEmpty()) {
-            throw new ExperimentProblem(firstLine, "A challenge ends with a line such as 'expect writes stop'");
+            throw new ExperimentProblem(firstLine, Mistake.NO_EXPECTATION);
         }
         return new Challenge(moves, allowed, checks);
     }
 
     private static int parseMoveCount(String word, int line) {
         if (!word.matches("[0-9]{1,2}")) {
-            throw new ExperimentProblem(line, "'" + word + "' is no number from 0 to 99");
+            throw new ExperimentProblem(line, Mistake.MOVE_COUNT, word);
         }
         return Integer.parseInt(word);
     }
@@ -103,7 +103,7 @@ public record Challenge(OptionalInt moves, List<String> allowed, List<Check> che
     private static String parseAllowedPrefix(String words, int line) {
         String verb = words.split("\\s", -1)[0];
         if (!verb.equals(REPLICATE) && FaultLines.verbs().noneMatch(verb::equals)) {
-            throw new ExperimentProblem(line, "'" + verb + "' is no move. Write a line such as 'allow kill'");
+            throw new ExperimentProblem(line, Mistake.NO_MOVE, verb);
         }
         return words.replaceAll("\\s+", " ");
     }

@@ -103,6 +103,22 @@ public record Experiment(List<Step> steps) {
         return new Experiment(steps);
     }
 
+    /** The hosts that the fault of a step names; empty for other steps. */
+    public static List<String> hostsOf(Step step) {
+        return switch (step) {
+            case Do(Fault.Cut cut) -> cut.hosts();
+            // the only text in a fault is the name of its host
+            case Do(Fault fault) ->
+                Records.parts(fault).stream()
+                        .filter(String.class::isInstance)
+                        .map(String.class::cast)
+                        .toList();
+            case DoToNode toNode -> List.of(toNode.host());
+
+            default -> List.of();
+        };
+    }
+
     /** Reads one line of an experiment. */
     static final class StepReader {
         /** Programs that can be typed. */
@@ -138,36 +154,35 @@ public record Experiment(List<Step> steps) {
             if (FaultLines.verbs().noneMatch(verb::equals)) {
                 String known = Stream.concat(FaultLines.verbs(), Stream.of("start", "wait", "until", "redis-cli"))
                         .collect(Collectors.joining(", "));
-                throw problem("'" + verb + "' is not known. Known are: " + known);
+                throw problem(Mistake.UNKNOWN_WORD, verb, known);
             }
             try {
                 return FaultLines.read(
-                        Stream.concat(Stream.of(verb), words.stream()).toList());
+                        Stream.concat(Stream.of(verb), words.stream()).toList(), number);
             } catch (IllegalArgumentException e) {
-                throw problem(String.valueOf(e.getMessage()));
+                throw problem(Mistake.OTHER, String.valueOf(e.getMessage()));
             }
         }
 
-        private ExperimentProblem problem(String message) {
-            return new ExperimentProblem(number, message);
+        private ExperimentProblem problem(Mistake mistake, String... facts) {
+            return new ExperimentProblem(number, mistake, facts);
         }
 
         Condition condition() {
             String wanted = String.join(" ", words);
-            return Condition.of(wanted)
-                    .orElseThrow(() -> problem("Nobody can wait for '" + wanted + "'. Known are: " + Condition.all()));
+            return Condition.of(wanted).orElseThrow(() -> problem(Mistake.UNKNOWN_CONDITION, wanted, Condition.all()));
         }
 
         private String onlyArgument() {
             if (words.size() != 1) {
-                throw problem("One word is expected here, not " + words.size());
+                throw problem(Mistake.WORD_COUNT, Integer.toString(words.size()));
             }
             return words.getFirst();
         }
 
         private int seconds(String word) {
             if (!word.matches("[0-9]{1,6}")) {
-                throw problem("'" + word + "' is no whole number");
+                throw problem(Mistake.NO_NUMBER, word);
             }
             return Integer.parseInt(word);
         }

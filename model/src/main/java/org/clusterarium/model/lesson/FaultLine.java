@@ -66,10 +66,10 @@ record FaultLine(Class<?> kind, String example, String usual) {
     }
 
     /** The unit of the times in this line; empty if it has none. */
-    String unit() {
+    Optional<TimeUnit> unit() {
         boolean hasTime =
                 !isOfNode() && Arrays.stream(kind.getRecordComponents()).anyMatch(part -> part.getType() == long.class);
-        return !hasTime ? "" : usual.contains("+") ? "seconds" : "milliseconds";
+        return hasTime ? Optional.of(usual.contains("+") ? TimeUnit.SECONDS : TimeUnit.MILLISECONDS) : Optional.empty();
     }
 
     /** The example for another host. */

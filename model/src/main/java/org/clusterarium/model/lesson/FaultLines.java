@@ -3,6 +3,7 @@ package org.clusterarium.model.lesson;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -28,26 +29,29 @@ public final class FaultLines {
     /**
      * Reads the words of a line.
      *
-     * @throws IllegalArgumentException naming the valid syntax, or the number that is out of range
+     * @param number of the line, for error messages
+     * @throws ExperimentProblem naming the valid syntax
+     * @throws IllegalArgumentException naming a value that is out of range
      */
-    static Step read(List<String> words) {
+    static Step read(List<String> words, int number) {
         return ALL.stream()
                 .flatMap(line -> line.read(words).stream())
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(help(words.getFirst())));
+                .orElseThrow(() -> help(words.getFirst(), number));
     }
 
-    private static String help(String verb) {
+    private static ExperimentProblem help(String verb, int number) {
         List<FaultLine> lines =
                 ALL.stream().filter(line -> line.verb().equals(verb)).toList();
-        String units = lines.stream()
-                .map(FaultLine::unit)
-                .filter(unit -> !unit.isEmpty())
+        Mistake mistake = lines.stream()
+                .flatMap(line -> line.unit().stream())
                 .findFirst()
-                .map(unit -> ". Times are in " + unit)
-                .orElse("");
-        return "Write " + lines.stream().map(line -> "'" + line.example() + "'").collect(Collectors.joining(" or "))
-                + units;
+                .map(unit -> unit == TimeUnit.SECONDS ? Mistake.SYNTAX_IN_SECONDS : Mistake.SYNTAX_IN_MILLIS)
+                .orElse(Mistake.SYNTAX);
+        return new ExperimentProblem(
+                number,
+                mistake,
+                lines.stream().map(line -> "'" + line.example() + "'").collect(Collectors.joining(", ")));
     }
 
     /** Returns the shortest line that describes a fault completely. Not for faults of a single node. */

@@ -156,10 +156,9 @@ class ExperimentTest {
     void anInvalidLineIsReportedWithItsNumberAndTheValidCommands() {
         assertProblem("kill host01\nburn host02", 11, "'burn' is not known");
         assertProblem("until rain", 10, "two masters");
-        assertProblem("kill", 10, "Write 'kill host01' or 'kill host01 node 1'");
+        assertProblem("kill", 10, "Possible lines: 'kill host01', 'kill host01 node 1'");
         assertProblem("kill host01 node 0", 10, "node 1");
-        assertProblem(
-                "disk host01 broken", 10, "'disk host01 slow 500' or 'disk host01 ok'. Times are in milliseconds");
+        assertProblem("disk host01 broken", 10, "'disk host01 slow 500', 'disk host01 ok'. Times are in milliseconds");
         assertProblem("start", 10, "One word");
         assertProblem("delay 5 1", 10, "Not a latency");
         assertProblem("wait long", 10, "no whole number");

@@ -100,9 +100,12 @@ public final class ExperimentView extends VBox {
     }
 
     private void show() {
-        String what = viewModel.problem().get();
-        int wrong = viewModel.problemLine().get();
-        problem.setText(wrong == 0 ? what : texts.get("problem", Integer.toString(wrong), what));
+        String what = viewModel
+                .problem()
+                .get()
+                .map(new ExperimentWords(texts.locale())::problem)
+                .orElse("");
+        problem.setText(what);
         problem.setVisible(!what.isEmpty());
         problem.setManaged(!what.isEmpty());
         boolean isRunning = viewModel.isRunning();

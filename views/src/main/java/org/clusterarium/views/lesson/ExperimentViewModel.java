@@ -1,12 +1,13 @@
 package org.clusterarium.views.lesson;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
-import javafx.beans.property.ReadOnlyStringProperty;
-import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
@@ -16,7 +17,7 @@ import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.model.lesson.ExperimentProblem;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.lesson.ExperimentText;
-import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.lesson.Mistake;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -29,8 +30,8 @@ public final class ExperimentViewModel {
     private final ObservableValue<Optional<Labs>> labs;
     private final Executor windowThread;
     private final StringProperty text = new SimpleStringProperty("");
-    private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
-    private final ReadOnlyIntegerWrapper problemLine = new ReadOnlyIntegerWrapper();
+    private final ReadOnlyObjectWrapper<Optional<Throwable>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ObservableValue<List<String>> hosts;
     private final ReadOnlyIntegerWrapper line = new ReadOnlyIntegerWrapper();
     private Optional<ExperimentDriver> driver = Optional.empty();
     private long untilRefreshMicros;
@@ -40,7 +41,11 @@ public final class ExperimentViewModel {
         this.moment = moment;
         this.labs = labs;
         this.windowThread = windowThread;
-        text.subscribe(this::check);
+        hosts = moment.snapshot()
+                .map(now ->
+                        now.hosts().stream().map(status -> status.host().name()).toList());
+        hosts.subscribe(any -> check());
+        text.subscribe(any -> check());
     }
 
     /** One line for each step, as {@link Experiment} reads them. */
@@ -49,13 +54,8 @@ public final class ExperimentViewModel {
     }
 
     /** What is wrong with the text, or why a step could not be done; empty if nothing is. */
-    public ReadOnlyStringProperty problem() {
+    public ReadOnlyObjectProperty<Optional<Throwable>> problem() {
         return problem.getReadOnlyProperty();
-    }
-
-    /** The line that the problem is about, from 1; 0 if it is about none. */
-    public ReadOnlyIntegerProperty problemLine() {
-        return problemLine.getReadOnlyProperty();
     }
 
     /** The line that is carried out now, from 1; 0 while nothing is. */
@@ -63,14 +63,28 @@ public final class ExperimentViewModel {
         return line.getReadOnlyProperty();
     }
 
-    private void check(String changed) {
-        problem.set("");
-        problemLine.set(0);
+    private void check() {
         try {
-            Experiment.read(changed, 1);
+            requireKnownHosts(Experiment.read(text.get(), 1).steps());
+            problem.set(Optional.empty());
         } catch (ExperimentProblem wrong) {
-            problemLine.set(wrong.line());
-            problem.set(String.valueOf(wrong.getMessage()));
+            problem.set(Optional.of(wrong));
+        }
+    }
+
+    /** An experiment that fails halfway would leave its earlier faults in the lab. */
+    private void requireKnownHosts(List<Experiment.Step> steps) {
+        List<String> known = new ArrayList<>(hosts.getValue());
+        for (int step = 0; step < steps.size() && !known.isEmpty(); step++) {
+            if (steps.get(step) instanceof Experiment.Start start && !known.contains(start.host())) {
+                // a new server can bring a new host
+                known.add(start.host());
+            }
+            for (String host : Experiment.hostsOf(steps.get(step))) {
+                if (!known.contains(host)) {
+                    throw new ExperimentProblem(lineOf(step), Mistake.UNKNOWN_HOST, host, String.join(", ", known));
+                }
+            }
         }
     }
 
@@ -81,14 +95,14 @@ public final class ExperimentViewModel {
     /** Whether there is something to do, and a lab to do it to. */
     public boolean canBegin() {
         return !isRunning()
-                && problemLine.get() == 0
+                && problem.get().filter(ExperimentProblem.class::isInstance).isEmpty()
                 && !Experiment.read(text.get(), 1).steps().isEmpty()
                 && moment.deployment().get().flatMap(Deployment::lab).isPresent();
     }
 
     public void begin() {
         if (canBegin()) {
-            problem.set("");
+            problem.set(Optional.empty());
             moment.goLive();
             Deployment own = moment.deployment().get().orElseThrow();
             driver = Optional.of(new ExperimentDriver(
@@ -147,7 +161,7 @@ public final class ExperimentViewModel {
     }
 
     private void fail(Throwable failure) {
-        problem.set(Failures.message(failure));
+        problem.set(Optional.of(failure));
         stop();
     }
 

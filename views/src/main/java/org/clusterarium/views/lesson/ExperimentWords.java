@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.lesson.Experiment;
+import org.clusterarium.model.lesson.ExperimentProblem;
 import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.chaos.MomentSentence;
 import org.clusterarium.views.words.FaultWords;
@@ -103,5 +105,16 @@ public final class ExperimentWords {
             case Experiment.Wait wait -> texts.get("waits", quantities.roughSeconds(wait.micros()));
             default -> texts.get("waits.command");
         };
+    }
+
+    /** Says what is wrong with a lesson or an experiment, with the number of the line if the failure has one. */
+    public String problem(Throwable failure) {
+        if (!(failure instanceof ExperimentProblem wrong)) {
+            return Failures.message(failure);
+        }
+        Messages mistakes = Messages.of(ExperimentWords.class, "Mistake", texts.locale());
+        String key = wrong.mistake().name();
+        String what = mistakes.has(key) ? mistakes.get(key, wrong.facts().toArray()) : Failures.message(wrong);
+        return texts.get("problem", Integer.toString(wrong.line()), what);
     }
 }

@@ -21,6 +21,7 @@ import javax.imageio.stream.MemoryCacheImageInputStream;
 import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentProblem;
+import org.clusterarium.model.lesson.Mistake;
 import org.clusterarium.model.text.PlainText;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.views.lesson.Lesson.Block;
@@ -123,7 +124,7 @@ public final class LessonReader {
 
     private Lesson.ChallengeBlock goal(FencedCodeBlock code) {
         if (!lab().isSimulated()) {
-            throw new ExperimentProblem(line(code), "A challenge needs a simulation: write 'clock: virtual'");
+            throw new ExperimentProblem(line(code), Mistake.NEEDS_SIMULATION);
         }
         return new Lesson.ChallengeBlock(Challenge.read(code.getLiteral(), line(code) + 1), code.getLiteral());
     }
@@ -137,7 +138,7 @@ public final class LessonReader {
                 formula.formula();
             }
         } catch (IllegalArgumentException wrong) {
-            throw new ExperimentProblem(line, String.valueOf(wrong.getMessage()));
+            throw new ExperimentProblem(line, Mistake.OTHER, String.valueOf(wrong.getMessage()));
         }
         for (Node part = node.getFirstChild(); part != null; part = part.getNext()) {
             prepare(part, part.getSourceSpans().isEmpty() ? line : line(part));
@@ -157,8 +158,7 @@ public final class LessonReader {
                 String name = line.substring(0, colon).strip().toLowerCase(Locale.ROOT);
                 if (!SETTINGS.contains(name)) {
                     throw new ExperimentProblem(
-                            span.getLineIndex() + 1,
-                            "'" + name + "' is not known. Known are: " + String.join(", ", SETTINGS));
+                            span.getLineIndex() + 1, Mistake.UNKNOWN_WORD, name, String.join(", ", SETTINGS));
                 }
                 settings.put(name, line.substring(colon + 1).strip());
             }
@@ -170,14 +170,13 @@ public final class LessonReader {
         for (SourceSpan span : paragraph.getSourceSpans()) {
             Matcher choice = CHOICE.matcher(lines.get(span.getLineIndex()).strip());
             if (!choice.matches()) {
-                throw new ExperimentProblem(
-                        span.getLineIndex() + 1, "An answer is written '[( )] text', and the right one '[(X)] text'");
+                throw new ExperimentProblem(span.getLineIndex() + 1, Mistake.ANSWER_SYNTAX);
             }
             choices.add(new Choice(choice.group(2), !choice.group(1).isBlank()));
         }
         long right = choices.stream().filter(Choice::isRight).count();
         if (right != 1) {
-            throw new ExperimentProblem(line(paragraph), "One answer must be right, not " + right);
+            throw new ExperimentProblem(line(paragraph), Mistake.RIGHT_ANSWERS, Long.toString(right));
         }
         return new Lesson.Question(choices);
     }
@@ -186,7 +185,7 @@ public final class LessonReader {
         if (!page.isEmpty()) {
             pages.add(new Page(page, blocks));
         } else if (!blocks.isEmpty()) {
-            throw new ExperimentProblem(settingsLine, "The first page needs a heading: '## …'");
+            throw new ExperimentProblem(settingsLine, Mistake.NO_HEADING);
         }
         blocks.clear();
     }
@@ -194,7 +193,7 @@ public final class LessonReader {
     private Lesson lesson() {
         endPage();
         if (title.isEmpty() || pages.isEmpty()) {
-            throw new ExperimentProblem(1, "A lesson needs a title, '# …', and a page, '## …'");
+            throw new ExperimentProblem(1, Mistake.NO_TITLE);
         }
         return new Lesson(title, number("minutes", 5), lab(), pages);
     }
@@ -205,9 +204,7 @@ public final class LessonReader {
             case "cluster" -> NewLab.Kind.CLUSTER;
             case "sentinel" -> NewLab.Kind.SENTINELS;
             case "servers" -> NewLab.Kind.SERVERS;
-            default ->
-                throw new ExperimentProblem(
-                        settingsLine, "lab is 'cluster', 'sentinel' or 'servers', not '" + wanted + "'");
+            default -> throw new ExperimentProblem(settingsLine, Mistake.UNKNOWN_LAB, wanted);
         };
         NewLab usual = kind.defaults();
         return new NewLab(
@@ -228,7 +225,7 @@ public final class LessonReader {
     private int number(String name, int otherwise) {
         String value = settings.getOrDefault(name, Integer.toString(otherwise));
         if (!value.matches("[0-9]{1,7}")) {
-            throw new ExperimentProblem(settingsLine, name + " is a whole number, not '" + value + "'");
+            throw new ExperimentProblem(settingsLine, Mistake.SETTING_NO_NUMBER, name, value);
         }
         return Integer.parseInt(value);
     }

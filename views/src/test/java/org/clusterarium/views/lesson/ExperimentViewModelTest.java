@@ -2,12 +2,15 @@ package org.clusterarium.views.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Locale;
 import java.util.Optional;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExperimentViewModelTest {
     private final MomentViewModel moment = new MomentViewModel();
@@ -51,8 +54,8 @@ class ExperimentViewModelTest {
     void anErrorIsReportedWithItsLineAndPreventsTheStart() {
         moment.deployment().set(Optional.of(sample));
         experiment.text().set("kill host01\nburn host02");
-        assertThat(experiment.problemLine().get()).isEqualTo(2);
-        assertThat(experiment.problem().get()).contains("'burn' is not known");
+        assertThat(problemIn(Locale.ENGLISH)).startsWith("Line 2: 'burn' is not known");
+        assertThat(problemIn(Locale.SIMPLIFIED_CHINESE)).startsWith("第 2 行：无法识别“burn”");
         assertThat(experiment.canBegin()).isFalse();
         experiment.text().set("kill host01");
         assertThat(experiment.problem().get()).isEmpty();
@@ -67,5 +70,23 @@ class ExperimentViewModelTest {
         assertThat(experiment.suggestions("until p")).containsExactly("until promoted");
         experiment.captureSteps();
         assertThat(experiment.text().get()).startsWith("kill host02\n").contains("until promoted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill host09", "kill host09 node 1", "cut off host01 host09", "disk host09 full"})
+    void anUnknownHostIsReportedBeforeAnyLineRuns(String line) {
+        experiment.text().set("kill host01\n\n" + line);
+        assertThat(experiment.problem().get()).isEmpty();
+        moment.deployment().set(Optional.of(sample));
+
+        assertThat(problemIn(Locale.ENGLISH))
+                .startsWith("Line 3: This lab has no host 'host09'. Its hosts are: host01");
+        assertThat(experiment.canBegin()).isFalse();
+        experiment.text().set("start host04\nkill host04");
+        assertThat(experiment.canBegin()).isTrue();
+    }
+
+    private String problemIn(Locale language) {
+        return new ExperimentWords(language).problem(experiment.problem().get().orElseThrow());
     }
 }

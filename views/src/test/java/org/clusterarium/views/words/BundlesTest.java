@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.clusterarium.model.lesson.Mistake;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,6 +37,8 @@ class BundlesTest {
         Properties translated = read(chineseOf(english));
         if (english.endsWith("Reason.properties")) {
             Stream.of(PlanObstacle.values()).forEach(reason -> texts.setProperty(reason.name(), reason.sentence()));
+        } else if (english.endsWith("Mistake.properties")) {
+            Stream.of(Mistake.values()).forEach(mistake -> texts.setProperty(mistake.name(), mistake.sentence()));
         }
 
         assertThat(translated.stringPropertyNames()).isEqualTo(texts.stringPropertyNames());
