@@ -107,6 +107,15 @@ public record ServerState(
         return new ServerState(Optional.of(info), Optional.empty(), Optional.empty(), isClusterDown);
     }
 
+    /** Reads a reply to INFO: empty if the server is silent, and {@link #UNKNOWN} if it refuses the command. */
+    public static Optional<ServerState> ofInfo(NodeReply reply) {
+        return Optional.of(reply)
+                .filter(NodeReply::answered)
+                .map(answer -> answer.text()
+                        .map(text -> of(NodeInfo.parse(text), false))
+                        .orElse(UNKNOWN));
+    }
+
     /** The state of a server of which only the figures of a snapshot are known. */
     public static ServerState of(NodeStatus status) {
         return UNKNOWN.after(status, false);

@@ -193,6 +193,17 @@ public final class OperationState {
         return checks().stream().filter(check -> !unsaved.contains(check)).toList();
     }
 
+    /** Whether a step has failed because roles or keys have changed since the plan was made. The user then needs a new plan, not another attempt. */
+    public boolean isOutdated() {
+        return steps(StepStatus.FAILED).stream()
+                .flatMap(step -> reason(step.number()).stream())
+                .flatMap(Reason::all)
+                .anyMatch(reason -> switch (reason.what()) {
+                    case ROLE_CHANGED, EMPTIED_SINCE, LAST_COPY, MASTER_IS_EMPTY -> true;
+                    default -> false;
+                });
+    }
+
     /** The data losses that the checks have found. A rollback cannot undo them. */
     public List<Reason> losses() {
         return eventsOf(OperationEvent.Verified.class)

@@ -34,7 +34,13 @@ public final class Rollbacks {
         return RemoveNodePlanner.withShutdown(back.withWholeMoves(), now, isLab);
     }
 
-    private static Plan reversed(Recovery recovery, List<NodeView> views) {
+    /**
+     * Returns the steps of an operation in reverse; an empty plan if it has changed nothing.
+     *
+     * @param views every reachable node's own view
+     * @throws RefusedException if it has changed something, but none of that can be undone now
+     */
+    public static Plan reversed(Recovery recovery, List<NodeView> views) {
         Plan back = recovery.requireRollBack();
         Optional<NodeId> silent = recovery.irreversible().stream()
                 .filter(PlanStep.MoveSlots.class::isInstance)

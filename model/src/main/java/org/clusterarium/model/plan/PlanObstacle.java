@@ -1,9 +1,9 @@
 package org.clusterarium.model.plan;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterarium.model.text.KeyName;
+import org.clusterarium.model.text.Placeholders;
 
 /** Message codes of plans and operations: refusals, failures, unfinished work and check results. Each has an English template with placeholders such as {@code {0}}. */
 public enum PlanObstacle {
@@ -392,7 +392,7 @@ public enum PlanObstacle {
     MASTER_IS_EMPTY("{0} has no keys, so {1} would delete all its {2}. Let {0} follow {1} instead, or empty {1} first"),
     LOST_NODE_ANSWERS("{0} answers again, but this plan was made while it was down"),
     LAST_COPY(
-            "{0} may have the last copy of its keys. Let it take over first. If its master runs without keys, stop that master at once"),
+            "{0} may have the last copy of its keys. Let it take over first. If its master runs but has lost keys, stop that master at once"),
     ROLE_CHANGED("{0} has changed its role since the plan was made"),
     KEYS_SINCE("{0} was empty when the plan was made. It has keys now, which the plan would delete"),
     EMPTIED_SINCE("{0} has lost all its keys since the plan was made"),
@@ -474,11 +474,7 @@ public enum PlanObstacle {
 
     /** The English sentence with the facts in their places, ids of nodes in full. */
     public String with(Object... facts) {
-        // replace in one pass, because a fact can look like a placeholder: the key user:{1}
-        return Pattern.compile("\\{(\\d)}").matcher(sentence).replaceAll(place -> {
-            int index = Integer.parseInt(place.group(1));
-            return Matcher.quoteReplacement(index < facts.length ? Reason.words(facts[index]) : place.group());
-        });
+        return Placeholders.fill(sentence, Stream.of(facts).map(Reason::words).toList());
     }
 
     /** Returns the last argument for messages about keys: an example key if one is known, otherwise an empty text. */

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -51,13 +52,13 @@ public record PlanStaleness(List<Difference> differences) {
                         Premises.newMasterLost(plan, now, answers))
                 .flatMap(List::stream)
                 .forEach(reason -> differences.add(new Difference(true, reason)));
+        // not the projection: it no longer lists a forgotten node at its reset
+        SoleSurvivor survivor = new SoleSurvivor(
+                plan, now, node -> answers.test(node) ? Optional.of(ServerState.UNKNOWN) : Optional.empty());
         ClusterTopology projected = now;
         for (PlanStep step : plan.steps()) {
             step.rule().violation(projected).ifPresent(reason -> differences.add(new Difference(true, reason)));
-            // not the projection: it no longer lists a forgotten node at its reset
-            SoleSurvivor.harmedBy(
-                            plan.kind(), step, now, node -> answers.test(node) ? Optional.of(0L) : Optional.empty())
-                    .ifPresent(reason -> differences.add(new Difference(true, reason)));
+            survivor.harmedBy(step).ifPresent(reason -> differences.add(new Difference(true, reason)));
             projected = Projection.after(projected, plan, List.of(step));
         }
         return new PlanStaleness(differences.stream().distinct().toList());

@@ -42,14 +42,7 @@ public final class ReplicatePlanner {
         if (replica.masterId().equals(Optional.of(followed))) {
             throw new RefusedException(PlanObstacle.FOLLOWS_ALREADY, followed);
         }
-        long keys = picture.factsOf(node).keys();
-        boolean mayHaveLastCopy = replica.isMaster() || SoleSurvivor.is(node, picture);
-        if (!hasSlots
-                && mayHaveLastCopy
-                && keys > 0
-                && picture.factsOf(followed).isEmpty()) {
-            throw new RefusedException(PlanObstacle.MASTER_IS_EMPTY, followed, node, keys);
-        }
+
         picture.requireReachableMaster(replica.address(), followed);
         Plan plan = PlanBuilder.of(PlanKind.REPLICATE, picture)
                 .add(new PlanStep.Replicate(node, followed))

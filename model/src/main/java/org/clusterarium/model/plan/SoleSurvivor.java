@@ -1,7 +1,11 @@
 package org.clusterarium.model.plan;
 
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
@@ -9,64 +13,134 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
-/** Protects a replica that may have the last copy of its shard's keys: all other servers of the shard are silent, or have lost their keys. */
+/**
+ * Protects a server that may have the last copy of its keys. All other servers of its shard are silent, or have lost those keys.
+ * Planners, the preflight checks and the steps all use this rule, each with the newest answers that they have.
+ */
 public final class SoleSurvivor {
-    private SoleSurvivor() {}
+    private final Plan plan;
+    private final ClusterTopology topology;
+    private final Function<NodeId, Optional<ServerState>> ask;
+    private final Map<NodeId, Optional<ServerState>> answers = new HashMap<>();
 
     /**
-     * Why a step must not run: it resets such a replica, shuts it down, or moves it to another shard. Empty for a repair, which names what it gives up.
-     *
-     * @param now the deployment before the step
-     * @param keys how many keys a server has: empty if it is silent, and 0 if that is unknown; called only for servers of that shard
+     * @param topology the deployment before the steps that are judged
+     * @param ask gives the state of a server: empty if it is silent, and {@link ServerState#UNKNOWN} if it tells nothing. Called at most once for each server
      */
-    public static Optional<Reason> harmedBy(
-            PlanKind kind, PlanStep step, ClusterTopology now, Function<NodeId, Optional<Long>> keys) {
-        Optional<NodeId> emptied = switch (step) {
-            case PlanStep.Reset reset -> Optional.of(reset.node());
-            case PlanStep.Shutdown shutdown -> Optional.of(shutdown.node());
-            case PlanStep.Replicate(var node, var master)
-            when now.has(Capability.SLOTS) && !now.follows(node, master) -> Optional.of(node);
-            default -> Optional.empty();
-        };
-        return emptied.filter(node -> kind != PlanKind.FIX && is(node, now, keys))
-                .map(node -> Reason.of(PlanObstacle.LAST_COPY, node));
+    public SoleSurvivor(Plan plan, ClusterTopology topology, Function<NodeId, Optional<ServerState>> ask) {
+        this.plan = plan;
+        this.topology = topology;
+        this.ask = ask;
     }
 
     /**
      * Returns the plan.
      *
-     * @throws RefusedException if one of its steps harms such a replica
+     * @throws RefusedException if one of its steps harms such a server
      */
     static Plan requireUnharmed(Plan plan, ClusterPicture picture) {
-        for (PlanStep step : plan.steps()) {
-            harmedBy(plan.kind(), step, picture.topology(), keysIn(picture)).ifPresent(why -> {
-                throw new RefusedException(why);
-            });
-        }
+        SoleSurvivor survivor = new SoleSurvivor(
+                plan,
+                picture.topology(),
+                node -> Optional.ofNullable(picture.facts().get(node)));
+        plan.steps().forEach(survivor::requireUnharmed);
         return plan;
     }
 
-    static boolean is(NodeId replica, ClusterPicture picture) {
-        return is(replica, picture.topology(), keysIn(picture));
+    /** @throws RefusedException if the step forgets, resets or stops such a server, or replaces its keys */
+    public void requireUnharmed(PlanStep step) {
+        harmedBy(step).ifPresent(why -> {
+            throw new RefusedException(why);
+        });
     }
 
-    private static Function<NodeId, Optional<Long>> keysIn(ClusterPicture picture) {
-        return node -> Optional.ofNullable(picture.facts().get(node)).map(ServerState::keys);
+    /** Why a step must not run. Empty for a repair, which names what it gives up. */
+    Optional<Reason> harmedBy(PlanStep step) {
+        if (plan.kind() == PlanKind.FIX) {
+            return Optional.empty();
+        }
+        return switch (step) {
+            case PlanStep.Forget forget when !forget.by().isEmpty() -> lastCopy(forget.node());
+            case PlanStep.Reset reset -> lastCopy(reset.node());
+            case PlanStep.Shutdown shutdown -> lastCopy(shutdown.node());
+            case PlanStep.Replicate(var node, var master)
+            when !topology.follows(node, master) ->
+                topology.has(Capability.SLOTS) ? lastCopy(node) : keysReplaced(node, master);
+            default -> Optional.empty();
+        };
     }
 
-    private static boolean is(NodeId replica, ClusterTopology now, Function<NodeId, Optional<Long>> keys) {
-        NodeId master = now.topMaster(replica);
+    private Optional<Reason> lastCopy(NodeId node) {
+        return isLastReplica(node) ? Optional.of(Reason.of(PlanObstacle.LAST_COPY, node)) : Optional.empty();
+    }
+
+    /** Outside a cluster, even a master with keys accepts REPLICAOF. A maintenance has stricter checks of its own, which can wait for a master. */
+    private Optional<Reason> keysReplaced(NodeId node, NodeId master) {
+        long keys = plan.kind() == PlanKind.MAINTENANCE
+                ? 0
+                : stateOf(node).map(ServerState::keys).orElse(0L);
+        boolean isReplica = !topology.topMaster(node).equals(node);
+        if (keys == 0 || isReplica && !isLastReplica(node)) {
+            return Optional.empty();
+        } else if (plan.kind() == PlanKind.ADD_NODE) {
+            return Optional.of(Reason.of(PlanObstacle.NOT_EMPTY, nameOf(node), keys));
+        } else if (stateOf(master).isEmpty()) {
+            return Optional.of(Reason.of(PlanObstacle.UNREACHABLE, master));
+        }
+        return stateOf(master)
+                .filter(ServerState::isEmpty)
+                .map(empty -> Reason.of(PlanObstacle.MASTER_IS_EMPTY, master, nameOf(node), keys));
+    }
+
+    /** Views can name only members by their ids. */
+    private Object nameOf(NodeId node) {
+        return topology.node(node).isPresent()
+                ? node
+                : plan.node(node).orElseThrow().address().hostAndPort();
+    }
+
+    private boolean isLastReplica(NodeId replica) {
+        NodeId master = topology.topMaster(replica);
         if (master.equals(replica)
-                || now.has(Capability.SLOTS) && now.slotsOf(master).isEmpty()) {
+                || topology.has(Capability.SLOTS) && topology.slotsOf(master).isEmpty()) {
             return false;
         }
-        Optional<Long> own = keys.apply(replica);
-        return own.isPresent()
-                && now.nodes().stream()
-                        .map(ClusterNode::id)
-                        .filter(other ->
-                                !other.equals(replica) && now.topMaster(other).equals(master))
-                        .flatMap(other -> keys.apply(other).stream())
-                        .noneMatch(theirs -> theirs > 0 || own.get() == 0);
+        return stateOf(replica)
+                .filter(own -> restOfShard(replica, master).allMatch(other -> lacksKeysOf(other, own)))
+                .filter(own -> !hasFormerMaster(own, master))
+                .isPresent();
+    }
+
+    /** The other servers of a shard that answer. The replica's own replicas do not count, because they lose their keys together with it. */
+    private Stream<ServerState> restOfShard(NodeId replica, NodeId master) {
+        return topology.nodes().stream()
+                .map(ClusterNode::id)
+                .filter(other ->
+                        !other.equals(replica) && topology.topMaster(other).equals(master))
+                .filter(other -> topology.mastersAbove(other).noneMatch(replica::equals))
+                .flatMap(other -> stateOf(other).stream());
+    }
+
+    private boolean lacksKeysOf(ServerState other, ServerState own) {
+        if (own.keys() == 0) {
+            // a server that is loading, or that hides INFO, may have keys
+            return !own.isEmpty() && other.isEmpty();
+        }
+        // after a move, a server can hold stale copies of keys that several other shards have now
+        return other.keys() == 0 || plan.moves().isEmpty() && own.hasKeysMissingOn(other);
+    }
+
+    /** Whether a replica that has changed its master still waits for its sync, while the former master has the same keys. */
+    private boolean hasFormerMaster(ServerState own, NodeId master) {
+        return own.keys() > 0
+                && topology.masters().stream()
+                        .filter(other -> other.isUsable() && !other.id().equals(master))
+                        .flatMap(other -> stateOf(other.id()).stream())
+                        .anyMatch(other -> !Collections.disjoint(other.replicationIds(), own.replicationIds())
+                                && !lacksKeysOf(other, own));
+    }
+
+    private Optional<ServerState> stateOf(NodeId node) {
+        return answers.computeIfAbsent(node, ask);
     }
 }

@@ -51,7 +51,7 @@ class OutsideClusterTest {
             List.of(server(0, Optional.empty()), server(1, Optional.of(MASTER)), server(2, Optional.of(MASTER))));
     private static final ClusterPicture PICTURE = picture(SERVERS);
 
-    private static ClusterNode server(int number, Optional<NodeId> master) {
+    static ClusterNode server(int number, Optional<NodeId> master) {
         return new ClusterNode(
                 id(number),
                 new NodeAddress("10.0.0." + number, 6_379, 0),

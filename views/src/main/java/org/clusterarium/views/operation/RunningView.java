@@ -214,7 +214,7 @@ final class RunningView extends VBox {
         Button close = context.button("running.close", "", model::dismiss);
         Button end = context.buttonWithHelp("running.end", "", model::end);
         boolean failsAgain = hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY)
-                || hasFailedWith(operation, PlanObstacle.ROLE_CHANGED)
+                || operation.progress().state().isOutdated()
                 || !operation.progress().state().losses().isEmpty();
         (failsAgain ? end : retry).getStyleClass().add("accent");
         boolean canUndo = operation.canBeUndone();
@@ -234,7 +234,7 @@ final class RunningView extends VBox {
 
     /** What helps where another try cannot. */
     private static String wayOut(OperationWords words, OperationSummary operation) {
-        if (hasFailedWith(operation, PlanObstacle.ROLE_CHANGED)) {
+        if (operation.progress().state().isOutdated()) {
             return words.get("running.failed.roleChanged");
         }
         return hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY) ? words.get("running.failed.keysInTheWay") : "";

@@ -242,10 +242,7 @@ final class OperationReport implements OperationListener {
         if (!state.losses().isEmpty()) {
             return "No more keys move. To end the operation, run clusterarium cluster resume HOST:PORT with --leave or --roll-back.";
         }
-        if (state.steps(StepStatus.FAILED).stream()
-                .flatMap(step -> reason(state, step).all())
-                .anyMatch(reason ->
-                        reason.what() == PlanObstacle.ROLE_CHANGED || reason.what() == PlanObstacle.EMPTIED_SINCE)) {
+        if (state.isOutdated()) {
             return "To end the operation, run clusterarium cluster resume HOST:PORT --leave. When cluster check finds no outage, make a new plan for the rest.";
         }
         if (state.operation().plan().kind() == PlanKind.UNDO && !state.hasChangedNothing()) {

@@ -24,6 +24,7 @@ import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.Rollbacks;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan;
@@ -105,8 +106,9 @@ public final class ResumeCommand extends ServerCommand {
         if (dryRun) {
             Recovery recovery = RecoveryAdvisor.advise(OperationRun.left(path), views);
             warnAboutIrreversibleSteps(recovery, OperationRun.left(path), now);
-            new PlanReport(console, recovery.requireRollBack(), now).steps();
-            return recovery.requireRollBack().isEmpty() ? 0 : 1;
+            Plan back = Rollbacks.reversed(recovery, views);
+            new PlanReport(console, back, now).steps();
+            return back.isEmpty() ? 0 : 1;
         }
         Plan plan = OperationRun.left(path).operation().plan();
         environment.logInAtSource(session, request, plan);
@@ -153,7 +155,7 @@ public final class ResumeCommand extends ServerCommand {
         ClusterTopology now = MergedView.of(views);
         Recovery recovery = run.recovery(views);
         warnAboutIrreversibleSteps(recovery, run.state(), now);
-        if (recovery.requireRollBack().isEmpty()) {
+        if (Rollbacks.reversed(recovery, views).isEmpty()) {
             return leave(run, views);
         }
         OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, List.of()));

@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.operation.preflight;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,12 +15,11 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.SlotCheck;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Agreement;
-import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
@@ -31,6 +31,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Premises;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SoleSurvivor;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -65,8 +66,9 @@ public final class Preflight {
         if (!now.has(Capability.BUS)) {
             SentinelGuard.require(servers.gateway(), plan, now);
             SentinelGuard.requireNoSwitch(servers.gateway(), plan);
-            requireNoKeysDropped(servers.gateway(), plan);
         }
+        SoleSurvivor survivor = new SoleSurvivor(plan, now, node -> stateOf(servers.gateway(), plan, now, node));
+        plan.steps().forEach(survivor::requireUnharmed);
         if (plan.steps().stream().anyMatch(PlanStep.OfSentinels.class::isInstance)
                 && !options.accepted().contains(PlanObstacle.SERVER_FORGOTTEN)) {
             SentinelGuard.requireNothingForgotten(servers.gateway(), plan);
@@ -101,32 +103,14 @@ public final class Preflight {
         return context;
     }
 
-    /** REPLICAOF deletes the keys of a server. A new one may have got keys while the plan waited, and a removed one may have the last copy by now. */
-    private static void requireNoKeysDropped(ClusterGateway gateway, Plan plan) {
-        for (PlanStep step : plan.steps()) {
-            if (step instanceof PlanStep.Replicate(var node, var master)
-                    && (plan.kind() == PlanKind.ADD_NODE || plan.kind() == PlanKind.UNDO)) {
-                NodeAddress server = plan.node(node).orElseThrow().address();
-                long keys = keys(gateway, server);
-                if (keys > 0 && plan.kind() == PlanKind.ADD_NODE) {
-                    throw new RefusedException(PlanObstacle.NOT_EMPTY, server.hostAndPort(), keys);
-                } else if (keys > 0
-                        && plan.node(master)
-                                .filter(followed -> keys(gateway, followed.address()) == 0)
-                                .isPresent()) {
-                    throw new RefusedException(PlanObstacle.MASTER_IS_EMPTY, master, server.hostAndPort(), keys);
-                }
-            }
-        }
-    }
-
-    private static long keys(ClusterGateway gateway, NodeAddress server) {
-        List<NodeReply> replies = ServerQuery.send(gateway, server, List.of(NodeCommand.of("INFO", "keyspace")))
-                .toCompletableFuture()
-                .join();
-        return InfoReply.of(ServerQuery.requireAnswers(server.hostAndPort(), replies)
-                        .getFirst())
-                .keys();
+    /** Asks a member, or a new node of the plan. A node that others have flagged counts as silent, so that no one waits for it. */
+    private static Optional<ServerState> stateOf(ClusterGateway gateway, Plan plan, ClusterTopology now, NodeId node) {
+        Optional<NodeAddress> address = now.node(node).isPresent()
+                ? now.node(node).filter(ClusterNode::isUsable).map(ClusterNode::address)
+                : plan.node(node).map(Plan.PlannedNode::address);
+        return address.map(server -> ServerQuery.send(gateway, server, List.of(NodeCommand.of("INFO"))))
+                .flatMap(replies ->
+                        ServerState.ofInfo(replies.toCompletableFuture().join().getFirst()));
     }
 
     private static void requireNoRestart(ClusterGateway gateway, Plan plan, ClusterTopology now) {

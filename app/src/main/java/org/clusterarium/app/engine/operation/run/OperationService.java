@@ -23,6 +23,7 @@ import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.Rollbacks;
 import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -256,7 +257,7 @@ public final class OperationService implements SessionWork {
                 List<NodeView> views = operation.settle(found);
                 ClusterTopology now = MergedView.of(views);
                 Recovery recovery = operation.recovery(views);
-                if (recovery.requireRollBack().isEmpty()) {
+                if (Rollbacks.reversed(recovery, views).isEmpty()) {
                     operation.abandon(views);
                     return operation.progress();
                 }

@@ -9,6 +9,7 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -34,6 +35,12 @@ record ForgetStep(PlanStep.Forget step) implements Step {
 
     @Override
     public void run(StepIo io) {
+        if (io.context().plan().kind() != PlanKind.FIX
+                && io.context().isCluster()
+                && io.context().now().isUsable(step.node())) {
+            // its master may have died during earlier steps, and no node would vote for a forgotten replica
+            new PlannedRoles(io).requireDispensable(step);
+        }
         Deadline deadline = io.deadline(TIMEOUT);
         Set<NodeId> pending = new HashSet<>(step.by());
         while (true) {

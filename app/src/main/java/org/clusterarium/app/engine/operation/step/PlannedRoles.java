@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
@@ -50,21 +52,25 @@ final class PlannedRoles {
     }
 
     /**
-     * @param view of the node that the step empties; other nodes may have forgotten it
-     * @throws RefusedException if the rest of that node's shard is silent or empty
+     * @param topology lists the server of the step with its shard. In a cluster that is its own view, because other nodes may have forgotten it
+     * @throws RefusedException if the step would destroy the last copy of keys
      */
-    void requireOtherCopy(PlanStep step, ClusterTopology view) {
-        SoleSurvivor.harmedBy(context.plan().kind(), step, view, this::keys).ifPresent(why -> {
-            throw new RefusedException(why);
-        });
+    void requireOtherCopy(PlanStep step, ClusterTopology topology) {
+        new SoleSurvivor(context.plan(), topology, this::stateOf).requireUnharmed(step);
     }
 
-    private Optional<Long> keys(NodeId node) {
+    /** @throws RefusedException if the node to forget answers, and owns slots or has the last copy of keys */
+    void requireDispensable(PlanStep.Forget step) {
+        for (NodeView view : ServerQuery.views(ask(step.node(), List.of(ServerQuery.VIEW)))) {
+            requireNoMaster(List.of(step.node()));
+            requireOtherCopy(step, view.topology());
+        }
+    }
+
+    private Optional<ServerState> stateOf(NodeId node) {
         return Optional.of(node)
                 .filter(context.routes()::knows)
-                .map(known -> io.ask(known, StepIo.INFO))
-                .filter(NodeReply::answered)
-                .map(reply -> InfoReply.of(reply).keys());
+                .flatMap(known -> ServerState.ofInfo(io.ask(known, StepIo.INFO)));
     }
 
     private boolean isServing(NodeId node) {

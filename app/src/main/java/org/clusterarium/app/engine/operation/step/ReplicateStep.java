@@ -10,6 +10,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.Replicate}: CLUSTER REPLICATE, retried until a new node knows its master. Outside a cluster, REPLICAOF. */
@@ -31,13 +32,16 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
 
     @Override
     public void run(StepIo io) {
-        if (context.isCluster()) {
-            new PlannedRoles(io).requireOtherCopy(step, io.view(step.node()));
-        } else {
+        if (!context.isCluster()) {
             new PlannedRoles(io).requireSafe(step);
         }
         Deadline deadline = io.deadline(TIMEOUT);
-        while (!followsAlready(io)) {
+        while (true) {
+            ClusterTopology topology = context.isCluster() ? io.view(step.node()) : context.now();
+            if (followsAlready(io, topology)) {
+                return;
+            }
+            new PlannedRoles(io).requireOtherCopy(step, topology);
             NodeReply reply = context.isCluster()
                     ? io.ask(step.node(), command(step.master()))
                     : io.ask(step.node(), ServerRole.follow(context.addressOf(step.master())))
@@ -56,9 +60,9 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
         return reply instanceof NodeReply.Error refused && refused.message().contains("Unknown node");
     }
 
-    private boolean followsAlready(StepIo io) {
+    private boolean followsAlready(StepIo io, ClusterTopology topology) {
         if (context.isCluster()) {
-            return StepIo.ownEntry(io.view(step.node()), step.node()).masterId().equals(Optional.of(step.master()));
+            return StepIo.ownEntry(topology, step.node()).masterId().equals(Optional.of(step.master()));
         }
         NodeReply info = io.ask(step.node(), StepIo.INFO);
         if (!info.isOk()) {

@@ -27,6 +27,10 @@ record ShutdownStep(PlanStep.Shutdown step) implements Step {
             // it is still a replica of the deployment, and Sentinels may have promoted it during earlier steps
             new PlannedRoles(io).requireNoMaster(List.of(step.node()));
         }
+        if (!io.context().isCluster()) {
+            // a detached server no longer names its shard
+            new PlannedRoles(io).requireOtherCopy(step, io.context().before());
+        }
         Deadline deadline = io.deadline(TIMEOUT);
         NodeReply reply = io.ask(step.node(), NodeCommand.of("SHUTDOWN"));
         // a server that ends closes the connection without a reply
