@@ -40,7 +40,8 @@ class PageBenchmark {
             let frames = 0;
             // a slow machine simulates less than a second in a second, and needs longer to reach the failover
             for (let until = 10000; until === 10000 || !simulator.events().includes('Promoted'); until += 2000) {
-              if (until > 40000) throw new Error('no failover');
+              const seconds = (simulator.now() - from.simulated) / 1e6;
+              if (seconds > 30 || until > 180000) throw new Error(`no failover in ${seconds} simulated seconds`);
               for (; performance.now() - from.real < until; frames++) await new Promise(requestAnimationFrame);
             }
             const passed = (performance.now() - from.real) / 1000;

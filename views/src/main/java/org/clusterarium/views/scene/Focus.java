@@ -58,6 +58,12 @@ public record Focus(
             Optional.empty(),
             false);
 
+    /** Returns a copy that groups up to 60 nodes by host. */
+    public Focus groupedByHost() {
+        return new Focus(
+                selected, hovered, host, whatIfHosts, slots, slot, zoomed, plan, waiting, true, heat, reducesMotion);
+    }
+
     /** The moves to come: those that wait, then those of the plan. The plan cannot have the slots that the operation under way takes first. */
     List<SlotMove> planned(Moment moment) {
         SlotSet taken = SlotSet.union(

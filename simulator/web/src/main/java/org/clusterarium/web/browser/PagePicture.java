@@ -50,7 +50,8 @@ final class PagePicture {
             return "";
         }
         cacheKey = key;
-        LiveScene made = new LiveScene(lab.moment(now), Focus.NONE, viewport);
+        // only the box of a host has buttons, and a page has no other way to cause a fault
+        LiveScene made = new LiveScene(lab.moment(now), Focus.NONE.groupedByHost(), viewport);
         scene = Optional.of(made);
         JsonText json = new JsonText().begin('{').put("svg", SceneSvg.of(made));
         json.name("switches").begin('[');

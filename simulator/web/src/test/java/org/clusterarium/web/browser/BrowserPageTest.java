@@ -18,6 +18,15 @@ class BrowserPageTest {
     private static final LabOptions CLUSTER = new LabOptions(3, 3, 1, 7000, 2_000);
     private static final Pattern LARGE = Pattern.compile("\"say\":\"([^\"]*)\",\"why\":\"([^\"]*)\"");
 
+    @Test
+    void hostsOfMoreThanTwelveNodesCanBeKilledToo() {
+        open(new LabOptions(4, 7, 1, 7000, 2_000));
+        press("power-host01");
+        BrowserPage.play(8_000_000, 1);
+
+        assertThat(BrowserPage.events()).contains("Promoted");
+    }
+
     private static void open(LabOptions options) {
         BrowserPage.open(ScenarioText.write(Scenario.of(options, 5).withWrites(50)));
     }
