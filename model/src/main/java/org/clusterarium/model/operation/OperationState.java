@@ -140,7 +140,12 @@ public final class OperationState {
         if (!losses().isEmpty()) {
             return List.of();
         }
-        return Verification.checks(results());
+        // the sum would include keys that a restarted target may have lost
+        boolean areCountsStale =
+                results().stream().anyMatch(result -> result.what().what() == PlanObstacle.CHECK_TARGET_RESTARTED);
+        return Verification.checks(results()).stream()
+                .filter(check -> !areCountsStale || check.what() != PlanObstacle.CHECKED_KEYS)
+                .toList();
     }
 
     /** The results of all checks. Of a check that was repeated, only the later one counts. */

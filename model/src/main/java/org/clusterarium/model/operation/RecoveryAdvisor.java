@@ -55,7 +55,7 @@ public final class RecoveryAdvisor {
     /** What the interruption has left half done in the cluster. */
     private final List<Reason> left = new ArrayList<>();
 
-    /** Completed moves whose target shard has no live node. */
+    /** Steps that failures have made final, such as completed moves whose target shard has no live node. */
     private final List<PlanStep> stranded = new ArrayList<>();
 
     private SlotSet movedByLaterSteps = SlotSet.EMPTY;
@@ -369,6 +369,12 @@ public final class RecoveryAdvisor {
                 || state.unrestoredPriorities().contains(step)) {
             // a part of it may be done, which is taken back with the whole
             done.add(step.step());
+        }
+        if (wasBegun
+                && step.step() instanceof PlanStep.Replicate it
+                && !now.slotsOf(it.node()).isEmpty()) {
+            // it may have followed its new master, and has taken over since
+            stranded.add(it);
         }
         if (wasBegun && step.step() instanceof PlanStep.Forget forget) {
             left.add(Reason.of(PlanObstacle.HALF_FORGOTTEN, forget.node()));

@@ -150,9 +150,12 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 return withoutReplica(node);
             }
             Optional<NodeId> master = then.node(node).flatMap(ClusterNode::masterId);
-            return master.filter(followed -> !isDead(followed) && !isGone(followed))
-                    .map(followed -> runAs(new PlanStep.AwaitReplica(node, followed)))
-                    .orElseGet(() -> blocked(PlanObstacle.REPLICA_GONE, node, wait.master()));
+            return master.map(followed -> isDead(followed) || isGone(followed)
+                            ? blocked(PlanObstacle.MASTER_GONE, followed)
+                            : runAs(new PlanStep.AwaitReplica(node, followed)))
+                    .orElseGet(() -> then.isUsable(wait.master())
+                            ? blocked(PlanObstacle.REPLICA_GONE, node, wait.master())
+                            : blocked(PlanObstacle.MASTER_GONE, wait.master()));
         }
 
         private StepRevision failOver(PlanStep.Failover failover) {

@@ -299,7 +299,7 @@ public enum PlanObstacle {
             "Sentinel {0} does not answer. The password has spaces, and most Sentinels write it into their file without quotation marks. Add them in the line sentinel auth-pass, then start it again"),
     NOT_CAUGHT_UP("replica {0} does not catch up with its master. Clients of the master had to wait for it"),
     SENTINEL_REFUSES("Sentinel {0} refuses: {1}"),
-    SENTINEL_FORGETFUL("Sentinel {0} has not found the other Sentinels again"),
+    SENTINEL_FORGETFUL("Sentinel {0} has not found all replicas and other Sentinels again"),
     SENTINEL_PROMOTES(
             "A Sentinel at {1} watches {0}. It would fail over again, and clients that ask it could not write. Let it do the failover: send SENTINEL FAILOVER with the name of the master to the Sentinel"),
     SENTINEL_LEADS(

@@ -375,7 +375,7 @@ public abstract class OperationCommand extends ServerCommand {
                 case TARGET_EVICTS, TARGET_FILLS, IMPORT_EVICTS ->
                     " Nothing was changed; --evict moves them all the same.";
                 case SERVER_FORGOTTEN ->
-                    " Nothing was changed; if it is gone for good, --forget-servers resets all the same.";
+                    " Nothing was changed; if it is gone for good, run sentinel reset --forget-servers.";
                 default -> "";
             };
             String words = new PlainNames(now, plan.nodes()).in(String.valueOf(refused.getMessage()));

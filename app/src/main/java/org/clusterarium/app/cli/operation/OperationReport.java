@@ -274,6 +274,7 @@ final class OperationReport implements OperationListener {
         return switch (reason.what()) {
             case KEY_EXISTS -> Optional.of("cluster resume --replace overwrites such keys with those of the source.");
             case KEYS_ONLY_THERE -> Optional.of("If you do not need them: cluster add-node --replica --discard-keys.");
+            case RESTARTED_SINCE -> Optional.of("Check its keys. Then roll back, and make a new plan.");
             default -> advice(Remedy.of(reason));
         };
     }
@@ -292,7 +293,10 @@ final class OperationReport implements OperationListener {
             case CREDENTIALS ->
                 Optional.of("Every node must accept the user and the password that were given, also when another"
                         + " node logs in, and allow this user what is named above.");
-            case NODE -> Optional.of("Get the node going again, or let a replica take its place.");
+            case NODE ->
+                Optional.of(
+                        "If it is a master without an AOF, let a replica take over first: a restart would delete keys on its replicas too."
+                                + " If none takes over, end this operation with --leave and run cluster failover. Get the node going again after that.");
             case CLUSTER -> Optional.of("The cluster must serve all slots again first: see cluster check.");
             case NONE -> Optional.empty();
         };

@@ -114,7 +114,8 @@ public final class ResumeCommand extends ServerCommand {
         environment.logInAtSource(session, request, plan);
         RunnerOptions usual = RunnerOptions.DEFAULT;
         RunnerOptions options = usual.withMove(usual.move().withReplace(replace));
-        OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, plan.nodes()));
+        PlainNames names = new PlainNames(now, plan.nodes());
+        OperationReport report = new OperationReport(console, environment.in(), names);
         try (OperationRun run =
                 OperationRun.reopen(session.context(environment.backups()), path, options, pace.pace, report)) {
             if (spec.commandLine().getParseResult().hasMatchedOption("--throttle")) {
@@ -123,10 +124,14 @@ public final class ResumeCommand extends ServerCommand {
             if (leaves) {
                 return leave(run, run.settle(views));
             }
-            return withLeaveHint(() -> rollsBack
-                    ? rollBack(session, run, run.settle(views))
-                    : report.follow(
-                            session, run, () -> OperationReport.cancelIfNothingChanged(run, run.resume(views))));
+            return withLeaveHint(
+                    names,
+                    () -> rollsBack
+                            ? rollBack(session, run, run.settle(views))
+                            : report.follow(
+                                    session,
+                                    run,
+                                    () -> OperationReport.cancelIfNothingChanged(run, run.resume(views))));
         }
     }
 
@@ -136,12 +141,13 @@ public final class ResumeCommand extends ServerCommand {
     }
 
     /** Runs the action and adds a hint at {@code --leave} if it is refused. A permanently lost node blocks resume and rollback, and so all later operations. */
-    private static int withLeaveHint(Ending action) throws IOException {
+    private static int withLeaveHint(PlainNames names, Ending action) throws IOException {
         try {
             return action.go();
         } catch (RefusedException refused) {
+            String why = names.in(String.valueOf(refused.getMessage()));
             throw new RefusedException(
-                    refused.getMessage() + (String.valueOf(refused.getMessage()).endsWith(".") ? "" : ".")
+                    why + (why.endsWith(".") ? "" : ".")
                             + " If that cannot be mended, cluster resume --leave ends the operation as it stands.",
                     refused.reason());
         }
@@ -158,7 +164,10 @@ public final class ResumeCommand extends ServerCommand {
         if (Rollbacks.reversed(recovery, views).isEmpty()) {
             return leave(run, views);
         }
-        OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, List.of()));
+        OperationReport report = new OperationReport(
+                console,
+                environment.in(),
+                new PlainNames(now, recovery.rollBack().nodes()));
         try (OperationRun back = run.beginRollback(environment.journals(console::warn), recovery, now, report)) {
             int end = report.follow(session, back, () -> back.run(now));
             if (end == 0 && run.state().operation().plan().kind() == PlanKind.MAINTENANCE && !console.json()) {
@@ -169,7 +178,9 @@ public final class ResumeCommand extends ServerCommand {
     }
 
     private void warnAboutIrreversibleSteps(Recovery recovery, OperationState state, ClusterTopology now) {
-        PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
+        // the plan also knows the addresses of servers that are gone
+        PlainNames names = new PlainNames(now, state.operation().plan().nodes());
+        PlanWords words = new PlanWords(Locale.ENGLISH, id -> names.in(id.value()));
         for (PlanStep step : recovery.irreversible()) {
             boolean isOfOperation = state.operation().steps().stream()
                     .anyMatch(own -> own.step().equals(step));

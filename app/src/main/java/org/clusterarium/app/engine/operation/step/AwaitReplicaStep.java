@@ -58,7 +58,10 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                 if (what == PlanObstacle.STILL_COPIES) {
                     deadline.restart();
                 }
-                deadline.retry(Reason.of(what, step.replica(), step.master()));
+                deadline.retry(
+                        replies.get(1).answered()
+                                ? Reason.of(what, step.replica(), step.master())
+                                : Reason.of(PlanObstacle.MASTER_GONE, step.master()));
             } else if (followsThisMaster(io, replica.orElseThrow(), master.orElseThrow())) {
                 return;
             } else {

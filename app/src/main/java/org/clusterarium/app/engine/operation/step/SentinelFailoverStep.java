@@ -15,6 +15,7 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Premises;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
@@ -94,6 +95,7 @@ final class SentinelFailoverStep implements Step {
     public void run(StepIo io) {
         FailoverPoll first = findMaster(io);
         requireOneName(io, first);
+        requireNoRestart(first);
         // if the step fails, closing sends CLIENT UNPAUSE
         try (WritePause pause = new WritePause(io, master, PAUSE)) {
             FailoverPoll poll = first;
@@ -338,6 +340,16 @@ final class SentinelFailoverStep implements Step {
         }
         pause.unpauseAfter(List.of());
         return new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS);
+    }
+
+    /** A master that has restarted during earlier steps may have emptied its replicas, so that the preview no longer holds. */
+    private void requireNoRestart(FailoverPoll poll) {
+        String runId = poll.masterInfo().map(NodeInfo::runId).orElse("");
+        List<Reason> restarts =
+                Premises.restarts(context.plan(), planned -> planned.id().equals(master) ? runId : "");
+        if (!restarts.isEmpty() && !poll.isPromoted()) {
+            throw new RefusedException(restarts.getFirst());
+        }
     }
 
     /** @param hasTimeout true after SENTINEL FAILOVER was sent: clients are waiting then, and the replica may hang */

@@ -8,6 +8,8 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 
@@ -33,6 +35,7 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
         if (master.instance().state() != DownState.UP || !master.failoverState().isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_RESET_NOW, step.name());
         }
+        requireSameMaster(io.context(), master);
         // the Sentinel takes the name as a pattern
         String pattern = step.name().replaceAll("([*?\\[\\]\\\\])", "\\\\$1");
         NodeReply reply = io.ask(step.sentinel(), NodeCommand.of("SENTINEL", "RESET", pattern));
@@ -46,6 +49,16 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
             master = report(io);
         } while (master.usableSentinels() <= step.others()
                 || master.promotableReplicas().size() < step.replicas());
+    }
+
+    /** After a failover, the reset would forget the old master, which could then come back as a second one. */
+    private static void requireSameMaster(StepContext context, MasterReport master) {
+        context.before()
+                .node(AddressId.of(master.instance().address()))
+                .filter(ClusterNode::isReplica)
+                .ifPresent(promoted -> {
+                    throw new RefusedException(PlanObstacle.ROLE_CHANGED, promoted.id());
+                });
     }
 
     private MasterReport report(StepIo io) {

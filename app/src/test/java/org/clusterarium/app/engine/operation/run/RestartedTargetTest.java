@@ -41,6 +41,9 @@ class RestartedTargetTest {
 
             assertThat(TestOperations.now(operations).state().unverifiedReasons())
                     .containsExactly(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+            assertThat(TestOperations.now(operations).state().checks())
+                    .extracting(Reason::what)
+                    .doesNotContain(PlanObstacle.CHECKED_KEYS);
         }
     }
 
