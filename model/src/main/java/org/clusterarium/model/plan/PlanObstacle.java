@@ -398,6 +398,7 @@ public enum PlanObstacle {
     EMPTIED_SINCE("{0} has lost all its keys since the plan was made"),
     REFUSES_WRITES_NOW("{0} refuses writes now"),
     RESTARTED_SINCE("{0} has restarted since the plan was made, and may have other data now"),
+    STILL_NO_FAILOVER("{0} may still have cluster-replica-no-failover yes: {1}"),
     OPENED_SINCE("{0} has opened slots since the plan was made: {1}"),
     CLOSED_SINCE("{0} has closed slots since the plan was made, perhaps by order of another tool: {1}"),
     LIVES_AGAIN("master {0} answers again. Make a new plan, so that it can take part in the failover"),

@@ -216,8 +216,12 @@ final class RunningView extends VBox {
         boolean failsAgain = hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY)
                 || operation.progress().state().isOutdated()
                 || !operation.progress().state().losses().isEmpty();
-        (failsAgain ? end : retry).getStyleClass().add("accent");
         boolean canUndo = operation.canBeUndone();
+        Button advised = failsAgain ? end : retry;
+        if (hasFailedWith(operation, PlanObstacle.RESTARTED_SINCE)) {
+            advised = canUndo ? back : end;
+        }
+        advised.getStyleClass().add("accent");
         pause.setDisable(operation.phase() == OperationPhase.PAUSING);
         cancel.setDisable(operation.phase() == OperationPhase.CANCELLING);
         buttons.getChildren()

@@ -295,8 +295,8 @@ final class OperationReport implements OperationListener {
                         + " node logs in, and allow this user what is named above.");
             case NODE ->
                 Optional.of(
-                        "If it is a master without an AOF, let a replica take over first: a restart would delete keys on its replicas too."
-                                + " If none takes over, end this operation with --leave and run cluster failover. Get the node going again after that.");
+                        "If it is a master with replicas and without an AOF, let a replica take over first: a restart would delete their keys too."
+                                + " If none of them does, end this operation with --leave and run cluster failover. Get the node going again.");
             case CLUSTER -> Optional.of("The cluster must serve all slots again first: see cluster check.");
             case NONE -> Optional.empty();
         };

@@ -12,6 +12,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.AwaitReplica}. A full sync of a big master takes time, so the step fails only if the link stays down with no sync in progress. */
@@ -32,9 +33,15 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
         }
     }
 
-    /** The replica has caught up when it has what the master had when the link was first seen up. */
     @Override
     public void run(StepIo io) {
+        try (FailoverBlock block = new FailoverBlock(io, step.replica(), step.master())) {
+            awaitSync(io, block);
+        }
+    }
+
+    /** The replica has caught up when it has what the master had when the link was first seen up. */
+    void awaitSync(StepIo io, FailoverBlock block) {
         Deadline deadline = io.deadline(TIMEOUT);
         Deadline attempt = io.deadline(SYNC_ATTEMPT);
         // the master's offset when the link was first seen up; negative until then
@@ -50,6 +57,15 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                 io.progress().verifications =
                         List.of(Verification.passed(PlanObstacle.CHECKED_MIGRATED, step.replica()));
                 return;
+            }
+            if (replica.filter(info -> !info.master() && !info.masterLinkUp()).isPresent()) {
+                block.begin();
+            } else if (replica.isPresent()
+                    && !replies.get(1).answered()
+                    && context.isCluster()
+                    && !followsInCluster(io)) {
+                // the cluster has replaced the master, so waiting cannot help
+                throw new RefusedException(PlanObstacle.MASTER_GONE, step.master());
             }
             goalOffset = isLinked && goalOffset < 0 ? master.orElseThrow().replicationOffset() : goalOffset;
             if (!isLinked || replica.orElseThrow().replicationOffset() < goalOffset) {
@@ -99,11 +115,15 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
 
     private boolean followsThisMaster(StepIo io, NodeInfo replica, NodeInfo master) {
         return context.isCluster()
-                ? StepIo.ownEntry(io.view(step.replica()), step.replica())
-                        .masterId()
-                        .equals(Optional.of(step.master()))
+                ? followsInCluster(io)
                 : ServerRole.follows(replica, context.addressOf(step.master()))
                         || context.mayFollowByAlias(replica, step.master())
                                 && !Collections.disjoint(replica.histories(), master.histories());
+    }
+
+    private boolean followsInCluster(StepIo io) {
+        return StepIo.ownEntry(io.view(step.replica()), step.replica())
+                .masterId()
+                .equals(Optional.of(step.master()));
     }
 }

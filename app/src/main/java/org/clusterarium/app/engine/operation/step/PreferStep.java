@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
+import java.util.List;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -29,8 +30,16 @@ record PreferStep(SentinelStep.Prefer step) implements Step {
             return;
         }
         while (!isKnownToSentinels(io)) {
-            deadline.retry(Reason.of(PlanObstacle.PRIORITY_UNREAD, step.replica()));
+            deadline.retry(whyUnknown(io));
         }
+    }
+
+    private Reason whyUnknown(StepIo io) {
+        NodeReply reply = io.askWithTimeout(io.questions(step.replica(), List.of(StepIo.INFO)))
+                .getFirst();
+        return reply.answered()
+                ? Reason.of(PlanObstacle.PRIORITY_UNREAD, step.replica())
+                : Reason.of(PlanObstacle.GIVES_NO_ANSWER, step.replica(), Reason.fromReply(reply));
     }
 
     private boolean isKnownToSentinels(StepIo io) {

@@ -35,6 +35,17 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
         if (!context.isCluster()) {
             new PlannedRoles(io).requireSafe(step);
         }
+        try (FailoverBlock block = new FailoverBlock(io, step.node(), step.master())) {
+            follow(io, block);
+            if (block.isOpen() && followsAlready(io, io.view(step.node()))) {
+                // wait here, because the operation may end between two steps
+                new AwaitReplicaStep(context, new PlanStep.AwaitReplica(step.node(), step.master()))
+                        .awaitSync(io, block);
+            }
+        }
+    }
+
+    private void follow(StepIo io, FailoverBlock block) {
         Deadline deadline = io.deadline(TIMEOUT);
         while (true) {
             ClusterTopology topology = context.isCluster() ? io.view(step.node()) : context.now();
@@ -42,6 +53,7 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
                 return;
             }
             new PlannedRoles(io).requireOtherCopy(step, topology);
+            block.begin();
             NodeReply reply = context.isCluster()
                     ? io.ask(step.node(), command(step.master()))
                     : io.ask(step.node(), ServerRole.follow(context.addressOf(step.master())))

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
@@ -21,6 +22,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.FailoverPlanner;
@@ -154,6 +156,47 @@ class ChangeAfterPreflightTest {
 
             assertThat(failures(servers, picture -> FailoverPlanner.plan(picture, request), restart))
                     .containsExactly(PlanObstacle.RESTARTED_SINCE);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6_2", "REDIS_8_8"})
+    void aMovedReplicaLeavesTheElectionToOneThatIsInSync(TestServer version) throws IOException {
+        try (TestDeployment cluster = TestDeployment.cluster(version, 3, 3, "--cluster-migration-barrier", "9")) {
+            RedisProcess moved = cluster.server(3);
+            RedisProcess synced = cluster.server(5);
+            NodeId replica = new NodeId(moved.ask("CLUSTER", "MYID"));
+            NodeId master = new NodeId(cluster.server(2).ask("CLUSTER", "MYID"));
+            // the larger offset gives the moved replica the first rank
+            cluster.send(0, "SET", "{b}:page", "x".repeat(10_000));
+            cluster.send(2, "SET", "{a}:order", "paid");
+            Await.until(
+                    "both replicas have their key",
+                    () -> Stream.of(moved, synced)
+                            .allMatch(one -> one.ask("INFO").contains("keys=1")));
+            cluster.send(2, "CONFIG", "SET", "repl-diskless-sync", "yes");
+            cluster.send(2, "CONFIG", "SET", "repl-diskless-sync-delay", "60");
+            CompletableFuture<Void> death = CompletableFuture.runAsync(
+                    () -> {
+                        Await.until(
+                                "all know the new role",
+                                () -> cluster.servers().stream()
+                                        .allMatch(one -> ClusterNodesParser.parse(one.ask("CLUSTER", "NODES"))
+                                                .follows(replica, master)));
+                        cluster.server(2).kill();
+                    },
+                    Thread::startVirtualThread);
+
+            assertThat(failures(
+                            cluster, picture -> ReplicatePlanner.plan(picture, replica, Optional.of(master)), () -> {}))
+                    .contains(PlanObstacle.MASTER_GONE);
+
+            death.join();
+            assertThat(synced.ask("INFO")).contains("role:master");
+            assertThat(synced.ask("GET", "{a}:order")).isEqualTo("paid");
+            Await.until(
+                    "the moved replica may take over again",
+                    () -> !moved.ask("CLUSTER", "NODES").contains("nofailover"));
         }
     }
 
