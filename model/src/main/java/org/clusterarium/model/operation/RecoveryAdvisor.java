@@ -107,6 +107,10 @@ public final class RecoveryAdvisor {
         List.of(advice, toComplete, done, left, stranded).forEach(Collections::reverse);
         UndoPlanner.Undo undo = UndoPlanner.undo(operation.plan(), operation.before(), done);
         RollbackSteps back = new RollbackSteps(undo.plan(), toComplete, knownMembers(), now);
+        for (NodeId replica : FailoverBlock.remaining(state, now)) {
+            left.add(FailoverBlock.warning(replica));
+            back.liftBlock(replica);
+        }
         List<PlanStep> irreversible = new ArrayList<>(undo.irreversible());
         irreversible.addAll(stranded);
         irreversible.addAll(back.impossible);
@@ -376,18 +380,43 @@ public final class RecoveryAdvisor {
             // it may have followed its new master, and has taken over since
             stranded.add(it);
         }
-        if (wasBegun && step.step() instanceof PlanStep.Forget forget) {
-            left.add(Reason.of(PlanObstacle.HALF_FORGOTTEN, forget.node()));
-        }
-        if (step.step() instanceof PlanStep.Reset reset && isForgotten(reset.node())) {
-            // this cannot be undone: a node that all have forgotten must not continue as a member
-            toComplete.add(reset);
-            left.add(Reason.of(PlanObstacle.FORGOTTEN_ONLY, reset.node()));
-        }
+        adviseRemoval(step, wasBegun);
         if (wasBegun && step.step() instanceof PlanStep.MoveKeys move) {
             left.add(Reason.of(PlanObstacle.KEYS_LEFT, move.slots(), move.source()));
         }
         add(step, wasBegun ? StepAdvice.Verdict.TO_COMPLETE : StepAdvice.Verdict.TO_DO, step.step());
+    }
+
+    private void adviseRemoval(OperationStep step, boolean wasBegun) {
+        // a paused step counts as not begun, although it has sent commands
+        if (step.step() instanceof PlanStep.Forget forget && (wasBegun || !isYetToCome(step) && isPartlyDone(forget))) {
+            left.add(lastCopy(forget.node()).orElse(Reason.of(PlanObstacle.HALF_FORGOTTEN, forget.node())));
+        } else if (step.step() instanceof PlanStep.Reset reset && isForgotten(reset.node())) {
+            lastCopy(reset.node()).ifPresentOrElse(left::add, () -> {
+                // this cannot be undone: a node that all have forgotten must not continue as a member
+                toComplete.add(reset);
+                left.add(Reason.of(PlanObstacle.FORGOTTEN_ONLY, reset.node()));
+            });
+        }
+    }
+
+    private boolean isPartlyDone(PlanStep.Forget forget) {
+        return views.entrySet().stream()
+                .anyMatch(view ->
+                        forget.by().contains(view.getKey()) && !Membership.isListed(view.getValue(), forget.node()));
+    }
+
+    /** Warns if the master of a removed replica is down, and still owns slots. */
+    private Optional<Reason> lastCopy(NodeId removed) {
+        NodeId master = operation.before().topMaster(removed);
+        return operation
+                .before()
+                .node(removed)
+                .filter(node -> node.isReplica()
+                        && !now.isUsable(master)
+                        && !now.slotsOf(master).isEmpty())
+                .map(node ->
+                        Reason.of(PlanObstacle.FORGOTTEN_COPY, node.address().hostAndPort()));
     }
 
     /**

@@ -58,7 +58,7 @@ final class RollbackSteps {
             move(moved);
             return;
         }
-        if (isGone(step)) {
+        if (isGone(step) || step instanceof PlanStep.AwaitReplica wait && cannotReturn(wait.replica())) {
             return;
         }
         if (step instanceof PlanStep.Forget forget) {
@@ -75,6 +75,19 @@ final class RollbackSteps {
         } else if (revision.needed()) {
             add(revision.step());
         }
+    }
+
+    /** Lifts a {@link FailoverBlock} at the end, when the replica is in sync with its old shard again. */
+    void liftBlock(NodeId replica) {
+        if (now.isUsable(replica) && !cannotReturn(replica)) {
+            add(FailoverBlock.liftStep(replica));
+        }
+    }
+
+    private boolean cannotReturn(NodeId replica) {
+        return impossible.stream()
+                .anyMatch(step ->
+                        step instanceof PlanStep.Replicate it && it.node().equals(replica));
     }
 
     /** A spare replica migrates to a new master by itself, and no replica can forget its own master. */

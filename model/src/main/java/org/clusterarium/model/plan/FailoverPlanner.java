@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.AddressId;
@@ -33,6 +34,7 @@ public final class FailoverPlanner {
                     .or(() -> mostAdvanced(picture, master, candidate -> true))
                     .ifPresent(heir -> watched.get().requireKnown(heir.id()));
         }
+        requireNoticed(picture, master);
         ClusterNode replica = request.replica()
                 .map(id -> chosen(picture, master, id))
                 .or(() -> best(picture, master, candidate -> true))
@@ -50,6 +52,22 @@ public final class FailoverPlanner {
             plan.add(new PlanStep.AwaitReplica(master.id(), replica.id()));
         }
         return plan.build();
+    }
+
+    /** Between the death of a master and the node timeout, its replicas only seem unfit. */
+    private static void requireNoticed(ClusterPicture picture, ClusterNode master) {
+        if (picture.topology().has(Capability.BUS)
+                && !picture.isDown(master)
+                && !isReachable(picture, master)
+                && best(picture, master, any -> true).isEmpty()
+                && bestAfterLoss(picture, master).isPresent()) {
+            throw new RefusedException(PlanObstacle.NOT_FAILED_YET, master.id());
+        }
+    }
+
+    /** Returns the best replica of a cluster master that is lost, even if no node has flagged it yet. */
+    static Optional<ClusterNode> bestAfterLoss(ClusterPicture picture, ClusterNode lost) {
+        return mostAdvanced(picture, lost.with(NodeFlag.PFAIL, true), any -> true);
     }
 
     /** Returns the steps that promote a replica. If Sentinels monitor the master, they perform the failover. */
@@ -78,9 +96,22 @@ public final class FailoverPlanner {
                 .filter(replica ->
                         !master.isUsable() || picture.factsOf(replica.id()).masterLinkUp())
                 .filter(filter)
-                .max(Comparator.comparing((ClusterNode replica) -> !replica.has(NodeFlag.NOFAILOVER))
+                .max(Comparator.comparing((ClusterNode replica) -> !hasOtherShard(picture, replica))
+                        .thenComparing(replica -> !replica.has(NodeFlag.NOFAILOVER))
                         .thenComparing(replica -> picture.factsOf(replica.id()).replicationOffset())
                         .thenComparing(ClusterNode::id, Comparator.reverseOrder()));
+    }
+
+    /** Whether a replica still has the data of the shard that it has left. Its offset then belongs to that shard. */
+    private static boolean hasOtherShard(ClusterPicture picture, ClusterNode replica) {
+        ServerState own = picture.factsOf(replica.id());
+        return picture.topology().has(Capability.BUS)
+                && !own.masterLinkUp()
+                && !own.replicationIds().isEmpty()
+                && picture.topology().owners().stream()
+                        .filter(owner -> !picture.topology().follows(replica.id(), owner.id()))
+                        .anyMatch(owner ->
+                                picture.factsOf(owner.id()).replicationIds().containsAll(own.replicationIds()));
     }
 
     private static ClusterNode chosen(ClusterPicture picture, ClusterNode master, NodeId id) {

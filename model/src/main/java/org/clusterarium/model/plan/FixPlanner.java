@@ -322,9 +322,7 @@ public final class FixPlanner {
     }
 
     private Optional<NodeId> bestReplica(ClusterNode lost) {
-        return lost.isMaster()
-                ? FailoverPlanner.best(picture(), lost, replica -> true).map(ClusterNode::id)
-                : Optional.empty();
+        return lost.isMaster() ? FailoverPlanner.bestAfterLoss(picture(), lost).map(ClusterNode::id) : Optional.empty();
     }
 
     /**

@@ -39,6 +39,8 @@ public enum PlanObstacle {
     NOT_A_MASTER("Not a master: {0}"),
     FOLLOWS_A_REPLICA("{0} follows {1}, which is itself a replica. Let it follow the master first (cluster replicate)"),
     NO_HEIR("No replica of {0} can take over. It must be reachable, connected to its master, and allowed to take over"),
+    NOT_FAILED_YET(
+            "{0} does not answer, but the cluster has not marked it as failed yet. Wait for cluster-node-timeout"),
     NOT_ITS_REPLICA("Not a replica of {0}: {1}"),
     REPLICA_UNREACHABLE("The replica is not reachable: {0}"),
     LINK_DOWN(
@@ -158,6 +160,8 @@ public enum PlanObstacle {
             "only some nodes may have forgotten node {0}. It can return to the cluster. If it does not, send it CLUSTER RESET"),
     FORGOTTEN_ONLY(
             "node {0} was removed from the cluster but not reset. It needs CLUSTER RESET, because it still thinks that it is a member"),
+    FORGOTTEN_COPY(
+            "the removed replica {0} may have the last copy of its keys. Do not reset it. Connect to it too, and repair the cluster"),
     KEYS_LEFT("{1} may still have keys of these slots: {0}"),
     NOTHING_TO_UNDO("There is nothing left to undo"),
     UNDO_IMPOSSIBLE("This cannot be undone now: a step is final, or a server is gone or has another role"),
@@ -385,7 +389,7 @@ public enum PlanObstacle {
     FOLLOWS_NOT("node {0} does not follow its new master"),
     STILL_COPIES("replica {0} is still copying the data of {1}"),
     NO_LINK(
-            "replica {0} has no link to {1} or does not catch up; its log says why, often masterauth is missing or wrong"
+            "replica {0} has no link to {1} or does not catch up. If that lasts, its log says why: often masterauth is missing or wrong"
                     + ", or the master is newer than it can read"),
     NO_TAKEOVER("replica {0} does not take over: {1}"),
     OTHER_NAME("master {0} lists its replica {1} as {2}, but it is not there. Set replica-announce-ip on the replica"),
@@ -398,7 +402,8 @@ public enum PlanObstacle {
     EMPTIED_SINCE("{0} has lost all its keys since the plan was made"),
     REFUSES_WRITES_NOW("{0} refuses writes now"),
     RESTARTED_SINCE("{0} has restarted since the plan was made, and may have other data now"),
-    STILL_NO_FAILOVER("{0} may still have cluster-replica-no-failover yes: {1}"),
+    STILL_NO_FAILOVER(
+            "{0} may still have cluster-replica-no-failover yes. If you neither resume nor roll back, set it to no after the sync"),
     OPENED_SINCE("{0} has opened slots since the plan was made: {1}"),
     CLOSED_SINCE("{0} has closed slots since the plan was made, perhaps by order of another tool: {1}"),
     LIVES_AGAIN("master {0} answers again. Make a new plan, so that it can take part in the failover"),

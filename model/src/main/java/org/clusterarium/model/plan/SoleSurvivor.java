@@ -126,6 +126,12 @@ public final class SoleSurvivor {
             // a server that is loading, or that hides INFO, may have keys
             return !own.isEmpty() && other.isEmpty();
         }
+        if (!other.masterLinkUp()
+                && !other.replicationIds().isEmpty()
+                && Collections.disjoint(other.replicationIds(), own.replicationIds())) {
+            // a replica that still waits for its first sync has the keys of another shard
+            return true;
+        }
         // after a move, a server can hold stale copies of keys that several other shards have now
         return other.keys() == 0 || plan.moves().isEmpty() && own.hasKeysMissingOn(other);
     }

@@ -16,6 +16,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.operation.FailoverBlock;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
@@ -274,11 +275,12 @@ final class RunningView extends VBox {
                 .filter(why -> why.what() == PlanObstacle.HEIR_MISSING || why.what() == PlanObstacle.HEIR_NOT_READY)
                 .isPresent();
         List<OperationStep> unrestored = hasEnded ? state.unrestoredPriorities() : List.of();
-        String contentKey =
-                host + "" + unrestored + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
-                        + interrupted + awaited + problem + keysLeft
-                        + model.areKeysUncounted().getValue() + isDone
-                        + (isDone ? state.operation().id() : "");
+        List<Reason> blocks = hasEnded ? FailoverBlock.warnings(state) : List.of();
+        String contentKey = host + "" + unrestored + blocks
+                + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
+                + interrupted + awaited + problem + keysLeft
+                + model.areKeysUncounted().getValue() + isDone
+                + (isDone ? state.operation().id() : "");
         if (contentKey.equals(notes.getUserData())) {
             return;
         }
@@ -295,6 +297,7 @@ final class RunningView extends VBox {
             shown.addAll(verification(words, state));
         }
         unrestored.forEach(step -> shown.add(priorityLeft(words, (SentinelStep.Prefer) step.step())));
+        blocks.forEach(block -> shown.add(warning(words.reason(block))));
         if (!problem.isEmpty()) {
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
         }

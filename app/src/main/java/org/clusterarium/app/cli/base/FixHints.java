@@ -2,12 +2,16 @@ package org.clusterarium.app.cli.base;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
 /** Hints that name the command or {@code cluster fix} option for a problem whose repair needs the user's decision, for example because it loses data. */
@@ -49,6 +53,20 @@ public final class FixHints {
             case ReplicationFinding.SplitMasters f -> Optional.of(FOLLOW);
             default -> Optional.empty();
         };
+    }
+
+    /** Returns the hint for masters that have a living replica which a setting keeps out of elections. */
+    static Optional<String> ofBlockedReplicas(List<Finding> alike, ClusterTopology servers) {
+        return alike.stream()
+                .flatMap(finding -> switch (finding) {
+                    case PlacementFinding.MasterWithoutReplica f -> servers.replicasOf(f.master()).stream();
+                    case SlotFinding.SlotsOfFailedOwner f -> servers.replicasOf(f.owner()).stream();
+                    default -> Stream.<ClusterNode>empty();
+                })
+                .filter(replica -> replica.isUsable() && replica.has(NodeFlag.NOFAILOVER))
+                .findFirst()
+                .map(replica -> replica.address().hostAndPort()
+                        + " has cluster-replica-no-failover yes. If it has the keys of its master, set that to no");
     }
 
     private static boolean hasNoReplica(NodeId master, List<Finding> findings) {

@@ -48,13 +48,15 @@ public final class HealthReport {
     private final Health health;
     private final List<Trouble> troubles;
     private final FindingWords words;
+    private final ClusterTopology servers;
     private List<Finding> earlier = List.of();
 
     /** @param troubles errors of servers that did not answer */
-    private HealthReport(Health health, List<Trouble> troubles, FindingWords words) {
+    private HealthReport(Health health, List<Trouble> troubles, FindingWords words, ClusterTopology servers) {
         this.health = health;
         this.troubles = troubles;
         this.words = words;
+        this.servers = servers;
     }
 
     /**
@@ -83,7 +85,7 @@ public final class HealthReport {
                 .toList();
         Health.Circumstances circumstances =
                 Health.Circumstances.of(suppression, WallClock.micros(), !unexplained.isEmpty());
-        return new HealthReport(Health.of(findings, circumstances), unexplained, words);
+        return new HealthReport(Health.of(findings, circumstances), unexplained, words, servers);
     }
 
     /** Adds the findings of an earlier survey. The report advises waiting only for findings that have improved since then. */
@@ -137,7 +139,8 @@ public final class HealthReport {
             String help = health.isLeftToProvider(finding)
                     ? words.providersHelp()
                     : words.help(finding, Progress.isImproving(finding, earlier))
-                            + FixHints.of(finding, health.findings())
+                            + FixHints.ofBlockedReplicas(alike, servers)
+                                    .or(() -> FixHints.of(finding, health.findings()))
                                     .filter(any -> !health.isLeftToProvider(finding))
                                     .map(hint -> " (" + hint + ".)")
                                     .orElse("");

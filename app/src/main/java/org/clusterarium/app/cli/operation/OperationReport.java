@@ -21,6 +21,7 @@ import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.operation.FailoverBlock;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
@@ -221,6 +222,7 @@ final class OperationReport implements OperationListener {
             if (phase == OperationPhase.CANCELLED) {
                 console.println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
             } else if (phase != OperationPhase.DONE) {
+                texts(FailoverBlock.warnings(state)).forEach(block -> console.println("[WARNING] " + block + "."));
                 remedies(state).forEach(console::println);
                 console.println(nextSteps(state));
             }

@@ -3,6 +3,7 @@ package org.clusterarium.app.cli.operation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.clusterarium.app.engine.session.PlainNames;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
@@ -84,15 +85,25 @@ final class RecoveryReport {
                         OperationPhase.CANCELLED),
                 () -> {
                     warn(left);
-                    // cluster fix cannot reach a node that all members have forgotten
-                    boolean canFix = left.stream().anyMatch(reason -> reason.what() != PlanObstacle.FORGOTTEN_ONLY);
+
                     console.println(
                             left.isEmpty()
                                     ? "The operation counts as cancelled. cluster check shows the present state."
-                                    : "The operation counts as cancelled, and this stays as it is."
-                                            + (canFix ? " clusterarium cluster fix " + seed + " repairs it." : ""));
+                                    : "The operation counts as cancelled, and this stays as it is." + repairHint(left));
                 });
         return left.isEmpty() ? 0 : 1;
+    }
+
+    /** {@code cluster fix} changes no setting, and reaches a forgotten node only by its address. */
+    private String repairHint(List<Reason> left) {
+        boolean canFix = left.stream()
+                .map(Reason::what)
+                .anyMatch(what -> what != PlanObstacle.FORGOTTEN_ONLY && what != PlanObstacle.STILL_NO_FAILOVER);
+        String forgotten = left.stream()
+                .filter(reason -> reason.what() == PlanObstacle.FORGOTTEN_COPY)
+                .map(reason -> " " + reason.facts().getFirst())
+                .collect(Collectors.joining());
+        return canFix ? " clusterarium cluster fix " + seed + forgotten + " repairs it." : "";
     }
 
     private void warn(List<Reason> left) {

@@ -170,6 +170,10 @@ public final class ResumeCommand extends ServerCommand {
                 new PlainNames(now, recovery.rollBack().nodes()));
         try (OperationRun back = run.beginRollback(environment.journals(console::warn), recovery, now, report)) {
             int end = report.follow(session, back, () -> back.run(now));
+            if (end == 0 && !recovery.irreversible().isEmpty()) {
+                console.warn(
+                        "the rollback is incomplete: it has left out the steps named above. They need a new plan.");
+            }
             if (end == 0 && run.state().operation().plan().kind() == PlanKind.MAINTENANCE && !console.json()) {
                 new ServerVersions(session.refresh().answers()).afterRollBack().forEach(console::println);
             }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.FailoverBlock;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -13,6 +14,8 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.AwaitReplica}. A full sync of a big master takes time, so the step fails only if the link stays down with no sync in progress. */
@@ -35,13 +38,22 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
 
     @Override
     public void run(StepIo io) {
-        try (FailoverBlock block = new FailoverBlock(io, step.replica(), step.master())) {
-            awaitSync(io, block);
+        awaitSync(io);
+        liftBlock(io);
+    }
+
+    /** A refusal does no harm if the server has refused the block too. */
+    private void liftBlock(StepIo io) {
+        if (context.blocksFailoverOf(step.replica())) {
+            NodeReply reply = io.ask(step.replica(), FailoverBlock.LIFT);
+            if (!reply.isOk() && ownEntry(io).has(NodeFlag.NOFAILOVER)) {
+                throw new RefusedException(PlanObstacle.TAKES_IT_NOT, step.replica(), Reason.fromReply(reply));
+            }
         }
     }
 
     /** The replica has caught up when it has what the master had when the link was first seen up. */
-    void awaitSync(StepIo io, FailoverBlock block) {
+    private void awaitSync(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
         Deadline attempt = io.deadline(SYNC_ATTEMPT);
         // the master's offset when the link was first seen up; negative until then
@@ -58,13 +70,12 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                         List.of(Verification.passed(PlanObstacle.CHECKED_MIGRATED, step.replica()));
                 return;
             }
-            if (replica.filter(info -> !info.master() && !info.masterLinkUp()).isPresent()) {
-                block.begin();
-            } else if (replica.isPresent()
+            if (context.isCluster()
                     && !replies.get(1).answered()
-                    && context.isCluster()
+                    && replica.filter(NodeInfo::masterLinkUp).isPresent()
                     && !followsInCluster(io)) {
                 // the cluster has replaced the master, so waiting cannot help
+                liftBlock(io);
                 throw new RefusedException(PlanObstacle.MASTER_GONE, step.master());
             }
             goalOffset = isLinked && goalOffset < 0 ? master.orElseThrow().replicationOffset() : goalOffset;
@@ -74,10 +85,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                 if (what == PlanObstacle.STILL_COPIES) {
                     deadline.restart();
                 }
-                deadline.retry(
-                        replies.get(1).answered()
-                                ? Reason.of(what, step.replica(), step.master())
-                                : Reason.of(PlanObstacle.MASTER_GONE, step.master()));
+                deadline.retry(whyWaiting(what, replies));
             } else if (followsThisMaster(io, replica.orElseThrow(), master.orElseThrow())) {
                 return;
             } else {
@@ -93,7 +101,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
     private boolean hasMigrated(StepIo io) {
         return context.isCluster()
                 && context.plan().kind() == PlanKind.FAILOVER
-                && StepIo.ownEntry(io.view(step.replica()), step.replica())
+                && ownEntry(io)
                         .masterId()
                         .filter(master -> !master.equals(step.master())
                                 && context.replicasOf(master).isEmpty())
@@ -122,8 +130,20 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
     }
 
     private boolean followsInCluster(StepIo io) {
-        return StepIo.ownEntry(io.view(step.replica()), step.replica())
-                .masterId()
-                .equals(Optional.of(step.master()));
+        return ownEntry(io).masterId().equals(Optional.of(step.master()));
+    }
+
+    private ClusterNode ownEntry(StepIo io) {
+        return StepIo.ownEntry(io.view(step.replica()), step.replica());
+    }
+
+    /** @param replies to INFO, of the replica and of the master */
+    private Reason whyWaiting(PlanObstacle what, List<NodeReply> replies) {
+        if (!replies.get(1).answered()) {
+            return Reason.of(PlanObstacle.MASTER_GONE, step.master());
+        }
+        return replies.get(0).answered()
+                ? Reason.of(what, step.replica(), step.master())
+                : Reason.of(PlanObstacle.GIVES_NO_ANSWER, step.replica(), Reason.fromReply(replies.get(0)));
     }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.FailoverBlock;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -35,17 +36,6 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
         if (!context.isCluster()) {
             new PlannedRoles(io).requireSafe(step);
         }
-        try (FailoverBlock block = new FailoverBlock(io, step.node(), step.master())) {
-            follow(io, block);
-            if (block.isOpen() && followsAlready(io, io.view(step.node()))) {
-                // wait here, because the operation may end between two steps
-                new AwaitReplicaStep(context, new PlanStep.AwaitReplica(step.node(), step.master()))
-                        .awaitSync(io, block);
-            }
-        }
-    }
-
-    private void follow(StepIo io, FailoverBlock block) {
         Deadline deadline = io.deadline(TIMEOUT);
         while (true) {
             ClusterTopology topology = context.isCluster() ? io.view(step.node()) : context.now();
@@ -53,9 +43,8 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
                 return;
             }
             new PlannedRoles(io).requireOtherCopy(step, topology);
-            block.begin();
             NodeReply reply = context.isCluster()
-                    ? io.ask(step.node(), command(step.master()))
+                    ? replicate(io)
                     : io.ask(step.node(), ServerRole.follow(context.addressOf(step.master())))
                             .getFirst();
             if (reply.isOk()) {
@@ -66,6 +55,17 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
             }
             deadline.retry(Reason.of(PlanObstacle.NOT_HEARD_OF, step.node(), step.master()));
         }
+    }
+
+    /** A server may refuse the {@link FailoverBlock}. The risk then remains as the preview names it. */
+    private NodeReply replicate(StepIo io) {
+        boolean isBlocked = context.blocksFailoverOf(step.node())
+                && !(io.ask(step.node(), FailoverBlock.SET) instanceof NodeReply.Error);
+        NodeReply reply = io.ask(step.node(), command(step.master()));
+        if (isBlocked && reply instanceof NodeReply.Error) {
+            io.ask(step.node(), FailoverBlock.LIFT);
+        }
+        return reply;
     }
 
     private static boolean isUnknownNode(NodeReply reply) {

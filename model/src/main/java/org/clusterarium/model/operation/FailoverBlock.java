@@ -1,0 +1,98 @@
+package org.clusterarium.model.operation;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * Keeps a replica that changes its shard out of elections, by {@code cluster-replica-no-failover}.
+ * {@link PlanStep.Replicate} sets the block, and {@link PlanStep.AwaitReplica} lifts it. It stays while the operation is stopped between them.
+ *
+ * <p>Until its full sync ends, Redis ranks such a replica by the offset of its old shard. If it wins, the other replicas copy it.
+ * The shard then loses all keys: findings/moved-replica-takes-over-with-the-keys-of-its-old-shard.sh.
+ */
+public final class FailoverBlock {
+    private static final String SETTING = "cluster-replica-no-failover";
+
+    public static final NodeCommand SET = NodeCommand.of("CONFIG", "SET", SETTING, "yes");
+    public static final NodeCommand LIFT = NodeCommand.of("CONFIG", "SET", SETTING, "no");
+
+    private FailoverBlock() {}
+
+    /**
+     * Whether a plan blocks this node. It does not if the new shard has no other candidate, because the shard would stay down.
+     *
+     * @param before the cluster when the operation began
+     */
+    public static boolean applies(NodeId node, Plan plan, ClusterTopology before) {
+        return before.has(Capability.BUS)
+                && before.node(node).filter(FailoverBlock::isCandidate).isPresent()
+                && plan.steps().stream()
+                        .anyMatch(step -> step instanceof PlanStep.Replicate(var moved, var master)
+                                && moved.equals(node)
+                                && !before.topMaster(node).equals(before.topMaster(master))
+                                && before.replicasOf(master).stream().anyMatch(FailoverBlock::isCandidate));
+    }
+
+    private static boolean isCandidate(ClusterNode node) {
+        return node.isReplica() && node.isUsable() && !node.has(NodeFlag.NOFAILOVER);
+    }
+
+    /** Warns of each block that an operation may have set, and has not lifted. */
+    public static List<Reason> warnings(OperationState state) {
+        return unlifted(state).stream().map(FailoverBlock::warning).toList();
+    }
+
+    static Reason warning(NodeId replica) {
+        return Reason.of(PlanObstacle.STILL_NO_FAILOVER, replica);
+    }
+
+    /** The replicas that an operation has left blocked. One that does not answer counts too. */
+    static List<NodeId> remaining(OperationState state, ClusterTopology now) {
+        return unlifted(state).stream()
+                .filter(replica -> now.node(replica)
+                        .filter(node -> !node.isUsable() || node.has(NodeFlag.NOFAILOVER))
+                        .isPresent())
+                .toList();
+    }
+
+    /** The step by which a rollback lifts the block of the operation that it undoes. */
+    static PlanStep liftStep(NodeId replica) {
+        return new PlanStep.Configure(replica, SETTING, "no", "yes", false, false);
+    }
+
+    private static Set<NodeId> unlifted(OperationState state) {
+        Operation operation = state.operation();
+        Set<NodeId> blocked = new TreeSet<>();
+        Set<NodeId> moved = new TreeSet<>();
+        for (OperationStep step : operation.steps()) {
+            StepStatus status = state.status(step.number());
+            if (step.step() instanceof PlanStep.Replicate it) {
+                moved.add(it.node());
+                if (status != StepStatus.PENDING && applies(it.node(), operation.plan(), operation.before())) {
+                    blocked.add(it.node());
+                }
+            } else if (step.step() instanceof PlanStep.AwaitReplica it && status == StepStatus.DONE) {
+                blocked.remove(it.replica());
+            } else if (step.step() instanceof PlanStep.Configure it
+                    && status != StepStatus.DONE
+                    && moved.contains(it.node())
+                    && it.equals(liftStep(it.node()))) {
+                blocked.add(it.node());
+            }
+        }
+        return blocked;
+    }
+}

@@ -1,0 +1,116 @@
+package org.clusterarium.model.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.clusterarium.model.plan.Clusters.id;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.plan.Clusters;
+import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Projection;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
+import org.junit.jupiter.api.Test;
+
+/** Stopped operations that move or remove replica 3. Masters 0, 1 and 2 have the replicas 3, 4 and 5. */
+class ReplicaRecoveryTest {
+    private static final ClusterTopology BEFORE = Clusters.fresh(3, 0, 1);
+    private static final Plan MOVE =
+            plan(PlanKind.REPLICATE, new PlanStep.Replicate(id(3), id(1)), new PlanStep.AwaitReplica(id(3), id(1)));
+    private static final Plan REMOVAL = plan(
+            PlanKind.REMOVE_NODE,
+            new PlanStep.Forget(id(3), List.of(id(0), id(1), id(2), id(4), id(5))),
+            new PlanStep.Reset(id(3), false));
+    private static final ClusterTopology SYNCING = noFailover(Projection.after(BEFORE, MOVE), 3);
+    private static final ClusterTopology FORGOTTEN = BEFORE.with(
+            BEFORE.nodes().stream().filter(node -> !node.id().equals(id(3))).toList());
+
+    @Test
+    void theBlockNeedsAnotherCandidateAndLeavesTheUsersSettingAlone() {
+        assertThat(FailoverBlock.applies(id(3), MOVE, BEFORE)).isTrue();
+        assertThat(FailoverBlock.applies(id(3), MOVE, noFailover(BEFORE, 4))).isFalse();
+        assertThat(FailoverBlock.applies(id(3), MOVE, noFailover(BEFORE, 3))).isFalse();
+        assertThat(FailoverBlock.applies(id(3), MOVE, Projection.after(BEFORE, MOVE)))
+                .isFalse();
+    }
+
+    @Test
+    void onlyAStopDuringTheSyncWarnsOfTheBlock() {
+        assertThat(FailoverBlock.warnings(after(0, MOVE, BEFORE))).isEmpty();
+        assertThat(FailoverBlock.warnings(after(1, MOVE, BEFORE))).hasSize(1);
+        assertThat(FailoverBlock.warnings(after(2, MOVE, BEFORE))).isEmpty();
+    }
+
+    @Test
+    void aRollbackLiftsTheBlockAfterTheSync() {
+        Recovery recovery = RecoveryAdvisor.advise(after(1, MOVE, BEFORE), views(SYNCING, 0, 1, 2, 3, 4, 5));
+
+        assertThat(recovery.left()).extracting(Reason::what).containsExactly(PlanObstacle.STILL_NO_FAILOVER);
+        assertThat(recovery.rollBack().steps())
+                .containsExactly(
+                        new PlanStep.Replicate(id(3), id(0)),
+                        new PlanStep.AwaitReplica(id(3), id(0)),
+                        FailoverBlock.liftStep(id(3)));
+        assertThat(FailoverBlock.warnings(after(2, recovery.rollBack(), SYNCING)))
+                .hasSize(1);
+        assertThat(FailoverBlock.warnings(after(3, recovery.rollBack(), SYNCING)))
+                .isEmpty();
+    }
+
+    @Test
+    void aRollbackToADeadMasterIsRefused() {
+        List<NodeView> views = views(SYNCING, 1, 2, 3, 4, 5);
+
+        assertThatThrownBy(() -> Rollbacks.reversed(RecoveryAdvisor.advise(after(1, MOVE, BEFORE), views), views))
+                .hasMessageContaining("cannot be undone now");
+    }
+
+    @Test
+    void aForgottenReplicaOfADeadMasterNeedsNoReset() {
+        Recovery recovery = RecoveryAdvisor.advise(after(1, REMOVAL, BEFORE), views(FORGOTTEN, 1, 2, 4, 5));
+
+        assertThat(recovery.left()).extracting(Reason::what).containsExactly(PlanObstacle.FORGOTTEN_COPY);
+        assertThat(recovery.rollBack().steps()).isEmpty();
+    }
+
+    @Test
+    void aPausedRemovalThatSomeNodesShowIsHalfDone() {
+        List<NodeView> views = List.of(new NodeView(id(0), FORGOTTEN), new NodeView(id(1), BEFORE));
+
+        assertThat(RecoveryAdvisor.advise(after(0, REMOVAL, BEFORE), views).left())
+                .extracting(Reason::what)
+                .containsExactly(PlanObstacle.HALF_FORGOTTEN);
+        assertThat(RecoveryAdvisor.advise(after(0, REMOVAL, BEFORE), views(BEFORE, 0, 1))
+                        .left())
+                .isEmpty();
+    }
+
+    private static Plan plan(PlanKind kind, PlanStep... steps) {
+        return new Plan(kind, DeploymentIdentity.of(BEFORE), List.of(), List.of(steps));
+    }
+
+    private static OperationState after(int steps, Plan plan, ClusterTopology before) {
+        OperationState state = OperationState.of(Operation.prepare("stopped", plan, before, 100));
+        for (int step = 0; step < steps; step++) {
+            state = state.after(new OperationEvent.Begun(step)).after(new OperationEvent.Done(step));
+        }
+        return state;
+    }
+
+    private static ClusterTopology noFailover(ClusterTopology cluster, int replica) {
+        return Clusters.change(cluster, id(replica), node -> Clusters.flagged(node, NodeFlag.NOFAILOVER));
+    }
+
+    private static List<NodeView> views(ClusterTopology cluster, int... observers) {
+        return IntStream.of(observers)
+                .mapToObj(node -> new NodeView(id(node), cluster))
+                .toList();
+    }
+}
