@@ -73,14 +73,22 @@ public final class FailoverBlock {
         return new PlanStep.Configure(replica, SETTING, "no", "yes", false, false);
     }
 
+    /** Whether a step is the {@link #liftStep} of a rollback, rather than a change that the user has asked for. */
+    static boolean isLift(PlanStep step, Plan plan) {
+        return plan.kind() == Plan.PlanKind.UNDO
+                && step instanceof PlanStep.Configure
+                && plan.steps().stream()
+                        .anyMatch(other -> other instanceof PlanStep.Replicate it && step.equals(liftStep(it.node())));
+    }
+
     private static Set<NodeId> unlifted(OperationState state) {
         Operation operation = state.operation();
         Set<NodeId> blocked = new TreeSet<>();
-        Set<NodeId> moved = new TreeSet<>();
+
         for (OperationStep step : operation.steps()) {
             StepStatus status = state.status(step.number());
             if (step.step() instanceof PlanStep.Replicate it) {
-                moved.add(it.node());
+
                 if (status != StepStatus.PENDING && applies(it.node(), operation.plan(), operation.before())) {
                     blocked.add(it.node());
                 }
@@ -88,8 +96,7 @@ public final class FailoverBlock {
                 blocked.remove(it.replica());
             } else if (step.step() instanceof PlanStep.Configure it
                     && status != StepStatus.DONE
-                    && moved.contains(it.node())
-                    && it.equals(liftStep(it.node()))) {
+                    && isLift(it, operation.plan())) {
                 blocked.add(it.node());
             }
         }

@@ -105,6 +105,8 @@ public final class RecoveryAdvisor {
             }
         }
         List.of(advice, toComplete, done, left, stranded).forEach(Collections::reverse);
+        // undoing a rollback must not set its block again for good
+        done.removeIf(step -> FailoverBlock.isLift(step, operation.plan()));
         UndoPlanner.Undo undo = UndoPlanner.undo(operation.plan(), operation.before(), done);
         RollbackSteps back = new RollbackSteps(undo.plan(), toComplete, knownMembers(), now);
         for (NodeId replica : FailoverBlock.remaining(state, now)) {

@@ -88,6 +88,17 @@ public record ClusterPicture(
                                 && hostOf(node).equals(host));
     }
 
+    /** Whether a cluster replica without a link has the replication IDs of another shard. Its keys and its offset then belong to that shard. */
+    public boolean hasOtherShard(NodeId replica) {
+        ServerState own = factsOf(replica);
+        return topology.has(Capability.BUS)
+                && !own.masterLinkUp()
+                && !own.replicationIds().isEmpty()
+                && topology.owners().stream()
+                        .filter(owner -> !topology.follows(replica, owner.id()))
+                        .anyMatch(owner -> factsOf(owner.id()).replicationIds().containsAll(own.replicationIds()));
+    }
+
     /** Whether peers consider the node failed, or Sentinels do and it does not answer. The replicas of a hanging master still report their link as up. */
     public boolean isDown(ClusterNode node) {
         return !node.isUsable()

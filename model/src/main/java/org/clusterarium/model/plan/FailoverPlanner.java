@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.AddressId;
@@ -96,22 +95,10 @@ public final class FailoverPlanner {
                 .filter(replica ->
                         !master.isUsable() || picture.factsOf(replica.id()).masterLinkUp())
                 .filter(filter)
-                .max(Comparator.comparing((ClusterNode replica) -> !hasOtherShard(picture, replica))
+                .max(Comparator.comparing((ClusterNode replica) -> !picture.hasOtherShard(replica.id()))
                         .thenComparing(replica -> !replica.has(NodeFlag.NOFAILOVER))
                         .thenComparing(replica -> picture.factsOf(replica.id()).replicationOffset())
                         .thenComparing(ClusterNode::id, Comparator.reverseOrder()));
-    }
-
-    /** Whether a replica still has the data of the shard that it has left. Its offset then belongs to that shard. */
-    private static boolean hasOtherShard(ClusterPicture picture, ClusterNode replica) {
-        ServerState own = picture.factsOf(replica.id());
-        return picture.topology().has(Capability.BUS)
-                && !own.masterLinkUp()
-                && !own.replicationIds().isEmpty()
-                && picture.topology().owners().stream()
-                        .filter(owner -> !picture.topology().follows(replica.id(), owner.id()))
-                        .anyMatch(owner ->
-                                picture.factsOf(owner.id()).replicationIds().containsAll(own.replicationIds()));
     }
 
     private static ClusterNode chosen(ClusterPicture picture, ClusterNode master, NodeId id) {

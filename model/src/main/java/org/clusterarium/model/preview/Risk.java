@@ -309,6 +309,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record StaleSuccessor(NodeId replica, NodeId newer, long bytes) implements Risk {}
 
+    /** The replica that replaces a lost master may have come from another shard, and never have synced with that master. */
+    @WireName("ForeignSuccessor")
+    @Rated(Level.HIGH)
+    record ForeignSuccessor(NodeId replica, NodeId master) implements Risk {}
+
     /** No Sentinel answers, so none learns of the promotion. If the old master returns before they have replaced it, they demote the new one. */
     @WireName("SentinelsUninformed")
     @Rated(Level.HIGH)

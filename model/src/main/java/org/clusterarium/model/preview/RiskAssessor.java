@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
@@ -255,7 +254,8 @@ final class RiskAssessor {
             case SentinelStep.FailOver failover -> {
                 assessFollowers(failover.master(), failover.replica());
                 assessSuccessor(failover.master(), failover.replica());
-                assessHandover(failover.master(), failover.replica(), failover.mode());
+                risks.addAll(
+                        new SuccessorRisks(picture, failover.master(), failover.replica()).assess(failover.mode()));
             }
             case SentinelStep other ->
                 new SentinelRisks(plan, picture)
@@ -374,7 +374,7 @@ final class RiskAssessor {
         ServerState master = picture.facts().get(failover.master());
         ServerState replica = picture.facts().get(failover.replica());
         recordCheck(RiskCheck.LAG, failover.master(), failover.replica());
-        assessHandover(failover.master(), failover.replica(), failover.mode());
+        risks.addAll(new SuccessorRisks(picture, failover.master(), failover.replica()).assess(failover.mode()));
         // in a later step the two may have swapped roles: their lag is unknown then
         boolean isFollowing = picture.topology().follows(failover.replica(), failover.master());
         if (isFollowing
@@ -384,31 +384,6 @@ final class RiskAssessor {
             long lag = master.replicationOffset() - replica.replicationOffset();
             boolean waits = failover.mode() == FailoverMode.ORDERLY;
             risks.add(new Risk.Lag(failover.replica(), failover.master(), lag, waits));
-        }
-    }
-
-    private void assessHandover(NodeId master, NodeId replica, FailoverMode mode) {
-        boolean isSilent = picture.topology().isHeir(replica, master)
-                && picture.facts().containsKey(replica)
-                && !picture.facts().containsKey(master);
-        if (mode == FailoverMode.ORDERLY && isSilent) {
-            risks.add(new Risk.NoHandover(master, replica));
-        }
-        if (isSilent && picture.factsOf(replica).hasNoData()) {
-            risks.add(new Risk.EmptySuccessor(replica, master));
-        }
-        if (isSilent && !picture.topology().follows(replica, master)) {
-            long seconds = picture.factsOf(replica).syncStatistics().linkDownSeconds();
-            risks.add(new Risk.CutOffSuccessor(replica, master, seconds));
-        }
-        if (isSilent) {
-            ToLongFunction<NodeId> lead = other -> picture.factsOf(other).replicationOffset()
-                    - picture.factsOf(replica).replicationOffset();
-            picture.topology().heirsOf(master).stream()
-                    .map(ClusterNode::id)
-                    .filter(other -> lead.applyAsLong(other) > 0)
-                    .max(Comparator.comparingLong(lead))
-                    .ifPresent(newer -> risks.add(new Risk.StaleSuccessor(replica, newer, lead.applyAsLong(newer))));
         }
     }
 

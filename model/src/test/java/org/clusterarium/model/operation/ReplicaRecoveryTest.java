@@ -62,6 +62,11 @@ class ReplicaRecoveryTest {
                 .hasSize(1);
         assertThat(FailoverBlock.warnings(after(3, recovery.rollBack(), SYNCING)))
                 .isEmpty();
+        assertThat(RecoveryAdvisor.advise(after(3, recovery.rollBack(), SYNCING), views(BEFORE, 0, 1, 2, 3, 4, 5))
+                        .rollBack()
+                        .steps())
+                .as("the undo of the rollback")
+                .isEqualTo(MOVE.steps());
     }
 
     @Test

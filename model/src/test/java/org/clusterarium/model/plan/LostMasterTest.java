@@ -18,6 +18,10 @@ import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
+import org.clusterarium.model.plan.Plan.PlanBuilder;
+import org.clusterarium.model.preview.MoveRates;
+import org.clusterarium.model.preview.PlanPreview;
+import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -85,6 +89,20 @@ class LostMasterTest {
 
         assertThat(fix.plan().steps()).isEmpty();
         assertThat(fix.left()).extracting(Reason::what).containsExactly(PlanObstacle.OWNER_REPLACEABLE);
+    }
+
+    @Test
+    void onlyThePromotionOfTheMovedReplicaHasARisk() {
+        assertThat(risksOfPromoting(3)).contains(new Risk.ForeignSuccessor(id(3), id(1)));
+        assertThat(risksOfPromoting(4))
+                .doesNotHaveAnyElementsOfTypes(Risk.ForeignSuccessor.class, Risk.StaleSuccessor.class);
+    }
+
+    private static List<Risk> risksOfPromoting(int replica) {
+        Plan plan = PlanBuilder.of(Plan.PlanKind.FAILOVER, PICTURE)
+                .add(new PlanStep.Failover(id(replica), id(1), FailoverMode.FORCE))
+                .build();
+        return PlanPreview.of(plan, PICTURE, MoveRates.DEFAULT).risks();
     }
 
     private static ServerState state(String role, String history, long offset) {

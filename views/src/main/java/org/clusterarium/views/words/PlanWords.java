@@ -204,6 +204,7 @@ public final class PlanWords {
             case Risk.SuccessorRefuses(var replica, var refusesWrites) ->
                 new Object[] {names.apply(replica), refusesWrites ? 1 : 0};
             case Risk.SuccessorLacksUsers(var replica, var master, var users) -> of(replica, master, users);
+            case Risk.ForeignSuccessor(var replica, var master) -> of(replica, master);
             case Risk.StaleSuccessor(var replica, var newer, var bytes) -> of(replica, newer, quantities.bytes(bytes));
             case Risk.SentinelsUninformed(var old, var replica) -> of(old, replica);
             case Risk.CutOffSuccessor(var replica, var master, var seconds) ->

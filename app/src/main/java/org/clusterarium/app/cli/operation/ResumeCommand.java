@@ -82,7 +82,7 @@ public final class ResumeCommand extends ServerCommand {
     /** Returns 1 if something is left to do. */
     @Override
     protected int run() throws IOException {
-        boolean rollsBack = ending != null && ending.rollBack;
+
         boolean leaves = ending != null && ending.leave && !dryRun;
         ConnectionRequest request = request(seeds.all).with(login.withoutAddress(this));
         Session session = connect(request, dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, confirmation.name);
@@ -97,6 +97,9 @@ public final class ResumeCommand extends ServerCommand {
             return aside.isEmpty() ? recoveries.printNothingLeft(journals.unreadable()) : recoveries.putAside(aside);
         }
         Path path = open.get(0);
+        Plan plan = OperationRun.left(path).operation().plan();
+        // a user who repeats an interrupted --roll-back wants it to go on, and not the first operation again
+        boolean rollsBack = ending != null && ending.rollBack && plan.kind() != PlanKind.UNDO;
         // discover the Sentinels first, because they may need a different login
         session.sentinels();
         if (dryRun && !rollsBack) {
@@ -110,7 +113,7 @@ public final class ResumeCommand extends ServerCommand {
             new PlanReport(console, back, now).steps();
             return back.isEmpty() ? 0 : 1;
         }
-        Plan plan = OperationRun.left(path).operation().plan();
+
         environment.logInAtSource(session, request, plan);
         RunnerOptions usual = RunnerOptions.DEFAULT;
         RunnerOptions options = usual.withMove(usual.move().withReplace(replace));

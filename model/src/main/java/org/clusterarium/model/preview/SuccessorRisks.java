@@ -1,0 +1,73 @@
+package org.clusterarium.model.preview;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+
+/** What a replica may lack when it replaces a master that does not answer. */
+record SuccessorRisks(ClusterPicture picture, NodeId master, NodeId replica) {
+    List<Risk> assess(FailoverMode mode) {
+        List<Risk> risks = new ArrayList<>();
+        if (!picture.topology().isHeir(replica, master)
+                || !picture.facts().containsKey(replica)
+                || picture.facts().containsKey(master)) {
+            return risks;
+        }
+        if (mode == FailoverMode.ORDERLY) {
+            risks.add(new Risk.NoHandover(master, replica));
+        }
+        if (picture.factsOf(replica).hasNoData()) {
+            risks.add(new Risk.EmptySuccessor(replica, master));
+        } else if (mayBeForeign()) {
+            risks.add(new Risk.ForeignSuccessor(replica, master));
+        }
+        if (!picture.topology().follows(replica, master)) {
+            long seconds = picture.factsOf(replica).syncStatistics().linkDownSeconds();
+            risks.add(new Risk.CutOffSuccessor(replica, master, seconds));
+        }
+        newerReplica().ifPresent(newer -> risks.add(new Risk.StaleSuccessor(replica, newer, lead(newer))));
+        return risks;
+    }
+
+    /** Of two replicas with different histories, one has never synced. This program gives such a replica the flag nofailover. */
+    private boolean mayBeForeign() {
+        return picture.hasOtherShard(replica)
+                || picture.topology().heirsOf(master).stream()
+                        .anyMatch(other -> hasOtherHistory(other.id())
+                                && !other.has(NodeFlag.NOFAILOVER)
+                                && !picture.hasOtherShard(other.id()));
+    }
+
+    private Optional<NodeId> newerReplica() {
+        return picture.topology().heirsOf(master).stream()
+                .map(ClusterNode::id)
+                .filter(other -> lead(other) > 0 && !hasOtherHistory(other))
+                .max(Comparator.comparingLong(this::lead));
+    }
+
+    /** Whether both cluster replicas have received writes, but from different masters. Their offsets then cannot be compared. */
+    private boolean hasOtherHistory(NodeId other) {
+        ServerState own = picture.factsOf(replica);
+        ServerState theirs = picture.factsOf(other);
+        return picture.topology().has(Capability.BUS)
+                && Stream.of(own, theirs)
+                        .allMatch(one -> one.replicationOffset() > 1
+                                && !one.replicationIds().isEmpty())
+                && Collections.disjoint(own.replicationIds(), theirs.replicationIds());
+    }
+
+    private long lead(NodeId other) {
+        return picture.factsOf(other).replicationOffset()
+                - picture.factsOf(replica).replicationOffset();
+    }
+}
