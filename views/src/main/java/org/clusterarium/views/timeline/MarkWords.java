@@ -17,6 +17,9 @@ public final class MarkWords {
     /** A poll shows a new node within this time after its first event. */
     private static final long NEXT_POLL_MICROS = 3_000_000;
 
+    /** Polls stop showing a removed node before its process has ended. On a busy machine, that can take this long. */
+    private static final long ENDING_MICROS = 3_000_000;
+
     private final Messages messages;
     private NodeNames names = NodeNames.of(DeploymentSnapshot.EMPTY);
 
@@ -42,7 +45,8 @@ public final class MarkWords {
             for (NodeId node : List.of(mark.lane(), mark.other().orElse(mark.lane()))) {
                 if (!names.isKnown(node) && searched.add(node)) {
                     names = names.with(past.snapshotAt(mark.timeMicros() - 1))
-                            .with(past.snapshotAt(mark.timeMicros() + NEXT_POLL_MICROS));
+                            .with(past.snapshotAt(mark.timeMicros() + NEXT_POLL_MICROS))
+                            .with(past.snapshotAt(mark.timeMicros() - ENDING_MICROS));
                 }
             }
         }

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.PastEvents;
@@ -15,6 +18,7 @@ import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.scene.SampleShapes;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Test;
 
 class EventsViewModelTest {
@@ -97,5 +101,25 @@ class EventsViewModelTest {
         events.pulse(1_000_000);
 
         assertThat(events.entries().get().getFirst().text()).startsWith("03:7002: ");
+    }
+
+    @Test
+    void aNodeKeepsItsNameIfAPollDropsItBeforeItsProcessEnds() {
+        DeploymentSnapshot before = sample.timeline().snapshotAt(SampleDeployment.KILL - 1);
+        NodeId node = before.topology().nodes().getFirst().id();
+        RecordedTimeline timeline = new RecordedTimeline();
+        timeline.append(before);
+        timeline.append(new DeploymentSnapshot(
+                SampleDeployment.KILL, ClusterTopology.EMPTY, List.of(), Map.of(), before.health(), before.probe()));
+        timeline.append(new TraceEvent.ProcessChanged(SampleDeployment.KILL + 900_000, node, ProcessState.KILLED));
+        sample.setTimeline(timeline);
+        sample.setNow(SampleDeployment.END);
+        moment.deployment().set(Optional.of(sample));
+
+        events.pulse(1_000_000);
+
+        assertThat(events.entries().get())
+                .extracting(EventsViewModel.Entry::text)
+                .containsExactly(NodeNames.of(before).of(node) + ": stopped and removed");
     }
 }
