@@ -88,7 +88,6 @@ public final class FailoverBlock {
         for (OperationStep step : operation.steps()) {
             StepStatus status = state.status(step.number());
             if (step.step() instanceof PlanStep.Replicate it) {
-
                 if (status != StepStatus.PENDING && applies(it.node(), operation.plan(), operation.before())) {
                     blocked.add(it.node());
                 }

@@ -17,7 +17,7 @@ public final class MarkWords {
     /** A poll shows a new node within this time after its first event. */
     private static final long NEXT_POLL_MICROS = 3_000_000;
 
-    /** Polls stop showing a removed node before its process has ended. On a busy machine, that can take this long. */
+    /** Polls stop showing a removed node before its process has ended. This is the margin for that delay. */
     private static final long ENDING_MICROS = 3_000_000;
 
     private final Messages messages;

@@ -85,7 +85,6 @@ final class RecoveryReport {
                         OperationPhase.CANCELLED),
                 () -> {
                     warn(left);
-
                     console.println(
                             left.isEmpty()
                                     ? "The operation counts as cancelled. cluster check shows the present state."
@@ -94,7 +93,7 @@ final class RecoveryReport {
         return left.isEmpty() ? 0 : 1;
     }
 
-    /** {@code cluster fix} changes no setting, and reaches a forgotten node only by its address. */
+    /** {@code cluster fix} lifts no failover block, and reaches a forgotten node only by its address. */
     private String repairHint(List<Reason> left) {
         boolean canFix = left.stream()
                 .map(Reason::what)

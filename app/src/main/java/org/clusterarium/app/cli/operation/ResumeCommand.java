@@ -82,7 +82,6 @@ public final class ResumeCommand extends ServerCommand {
     /** Returns 1 if something is left to do. */
     @Override
     protected int run() throws IOException {
-
         boolean leaves = ending != null && ending.leave && !dryRun;
         ConnectionRequest request = request(seeds.all).with(login.withoutAddress(this));
         Session session = connect(request, dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, confirmation.name);
