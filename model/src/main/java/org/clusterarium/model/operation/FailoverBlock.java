@@ -10,8 +10,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -26,28 +25,13 @@ import org.clusterarium.model.topology.NodeId;
 public final class FailoverBlock {
     private static final String SETTING = "cluster-replica-no-failover";
 
-    public static final NodeCommand SET = NodeCommand.of("CONFIG", "SET", SETTING, "yes");
-    public static final NodeCommand LIFT = NodeCommand.of("CONFIG", "SET", SETTING, "no");
+    public static final NodeCommand QUESTION = NodeCommand.of("CONFIG", "GET", SETTING);
 
     private FailoverBlock() {}
 
-    /**
-     * Whether a plan blocks this node. It does not if the new shard has no other candidate, because the shard would stay down.
-     *
-     * @param before the cluster when the operation began
-     */
-    public static boolean applies(NodeId node, Plan plan, ClusterTopology before) {
-        return before.has(Capability.BUS)
-                && before.node(node).filter(FailoverBlock::isCandidate).isPresent()
-                && plan.steps().stream()
-                        .anyMatch(step -> step instanceof PlanStep.Replicate(var moved, var master)
-                                && moved.equals(node)
-                                && !before.topMaster(node).equals(before.topMaster(master))
-                                && before.replicasOf(master).stream().anyMatch(FailoverBlock::isCandidate));
-    }
-
-    private static boolean isCandidate(ClusterNode node) {
-        return node.isReplica() && node.isUsable() && !node.has(NodeFlag.NOFAILOVER);
+    /** The command that sets the block with {@code yes}, or lifts it with {@code no}. */
+    public static NodeCommand command(String value) {
+        return NodeCommand.of("CONFIG", "SET", SETTING, value);
     }
 
     /** Warns of each block that an operation may have set, and has not lifted. */
@@ -88,7 +72,8 @@ public final class FailoverBlock {
         for (OperationStep step : operation.steps()) {
             StepStatus status = state.status(step.number());
             if (step.step() instanceof PlanStep.Replicate it) {
-                if (status != StepStatus.PENDING && applies(it.node(), operation.plan(), operation.before())) {
+                if (status != StepStatus.PENDING
+                        && ReplicatePlanner.blocksFailover(it.node(), operation.plan(), operation.before())) {
                     blocked.add(it.node());
                 }
             } else if (step.step() instanceof PlanStep.AwaitReplica it && status == StepStatus.DONE) {

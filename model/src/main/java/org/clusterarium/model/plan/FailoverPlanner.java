@@ -78,7 +78,7 @@ public final class FailoverPlanner {
 
     /**
      * Returns the best replica to promote: the one with the highest replication offset. Replicas without a link to a running master are excluded. Replicas flagged
-     * nofailover can be promoted manually, but others are preferred.
+     * nofailover can be promoted manually, but others are preferred. One with the keys of another shard comes last.
      */
     static Optional<ClusterNode> best(ClusterPicture picture, ClusterNode master, Predicate<ClusterNode> filter) {
         Optional<SentinelFailover> watched = SentinelFailover.of(picture, master);

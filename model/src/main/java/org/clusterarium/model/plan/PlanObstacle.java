@@ -52,6 +52,8 @@ public enum PlanObstacle {
     NAME_AMBIGUOUS("Several nodes are called {0}"),
     NAME_WITH_PASSWORD(
             "Do not put a password into the address of a node, because process lists show arguments: use REDISCLI_AUTH, --askpass or --pass-file"),
+    NAME_SILENT(
+            "{0} cannot be reached, and no master lists it. If it is gone for good, sentinel reset --forget-servers lets Sentinels forget it"),
     NAME_UNKNOWN("No node is called {0}; a node is named by its address, as host:port, or by the beginning of its id"),
     ONLY_LOCAL("The master is known as {0}, which means another machine on {1}. Connect to it by its network address"),
     HAS_REPLICAS("The node is a master with replicas. Let one of them take over first: {0}"),

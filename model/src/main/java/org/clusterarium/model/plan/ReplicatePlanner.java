@@ -5,6 +5,8 @@ import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -49,5 +51,25 @@ public final class ReplicatePlanner {
                 .add(new PlanStep.AwaitReplica(node, followed))
                 .build();
         return SoleSurvivor.requireUnharmed(plan, picture);
+    }
+
+    /**
+     * Whether a plan keeps this replica out of elections while it changes its shard.
+     * It does not if the new shard has no other candidate, because the shard would stay down.
+     *
+     * @param before the cluster when the operation began
+     */
+    public static boolean blocksFailover(NodeId node, Plan plan, ClusterTopology before) {
+        return before.has(Capability.BUS)
+                && before.node(node).filter(ReplicatePlanner::isCandidate).isPresent()
+                && plan.steps().stream()
+                        .anyMatch(step -> step instanceof PlanStep.Replicate(var moved, var master)
+                                && moved.equals(node)
+                                && !before.topMaster(node).equals(before.topMaster(master))
+                                && before.replicasOf(master).stream().anyMatch(ReplicatePlanner::isCandidate));
+    }
+
+    private static boolean isCandidate(ClusterNode node) {
+        return node.isReplica() && node.isUsable() && !node.has(NodeFlag.NOFAILOVER);
     }
 }

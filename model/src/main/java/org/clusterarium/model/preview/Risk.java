@@ -289,6 +289,16 @@ public sealed interface Risk {
     @Rated(Level.LOW)
     record FullSync(NodeId replica, NodeId master, long bytes) implements Risk {}
 
+    /** A replica that changes its shard has {@code cluster-replica-no-failover yes} until it is in sync. */
+    @WireName("FailoverBlocked")
+    @Rated(Level.LOW)
+    record FailoverBlocked(NodeId replica) implements Risk {}
+
+    /** A replica that changes its shard has no CONFIG command, so it can win an election with the keys of its old shard. */
+    @WireName("FailoverNotBlocked")
+    @Rated(Level.MEDIUM)
+    record FailoverNotBlocked(NodeId replica, NodeId master) implements Risk {}
+
     /** The master must hand over to its replica, but has not answered the survey. */
     @WireName("NoHandover")
     @Rated(Level.HIGH)

@@ -27,6 +27,7 @@ import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner;
+import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.plan.UndoPlanner;
 import org.clusterarium.model.topology.Capability;
@@ -269,10 +270,21 @@ final class RiskAssessor {
             when plan.kind() != PlanKind.CREATE && plan.kind() != PlanKind.MAINTENANCE -> {
                 long bytes = picture.factsOf(replicate.master()).usedMemoryBytes();
                 risks.add(new Risk.FullSync(replicate.node(), replicate.master(), bytes));
+                assessElection(replicate);
                 assessKeys(replicate);
                 assessVersions(replicate.node(), replicate.master());
             }
             default -> {}
+        }
+    }
+
+    private void assessElection(PlanStep.Replicate step) {
+        if (ReplicatePlanner.blocksFailover(step.node(), plan, picture.topology())) {
+            boolean lacksConfig = picture.factsOf(step.node()).config() == ServerState.ConfigAccess.REMOVED;
+            risks.add(
+                    lacksConfig
+                            ? new Risk.FailoverNotBlocked(step.node(), step.master())
+                            : new Risk.FailoverBlocked(step.node()));
         }
     }
 

@@ -15,6 +15,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.junit.jupiter.api.Test;
@@ -34,10 +35,12 @@ class ReplicaRecoveryTest {
 
     @Test
     void theBlockNeedsAnotherCandidateAndLeavesTheUsersSettingAlone() {
-        assertThat(FailoverBlock.applies(id(3), MOVE, BEFORE)).isTrue();
-        assertThat(FailoverBlock.applies(id(3), MOVE, noFailover(BEFORE, 4))).isFalse();
-        assertThat(FailoverBlock.applies(id(3), MOVE, noFailover(BEFORE, 3))).isFalse();
-        assertThat(FailoverBlock.applies(id(3), MOVE, Projection.after(BEFORE, MOVE)))
+        assertThat(ReplicatePlanner.blocksFailover(id(3), MOVE, BEFORE)).isTrue();
+        assertThat(ReplicatePlanner.blocksFailover(id(3), MOVE, noFailover(BEFORE, 4)))
+                .isFalse();
+        assertThat(ReplicatePlanner.blocksFailover(id(3), MOVE, noFailover(BEFORE, 3)))
+                .isFalse();
+        assertThat(ReplicatePlanner.blocksFailover(id(3), MOVE, Projection.after(BEFORE, MOVE)))
                 .isFalse();
     }
 

@@ -204,6 +204,8 @@ public final class PlanWords {
             case Risk.SuccessorRefuses(var replica, var refusesWrites) ->
                 new Object[] {names.apply(replica), refusesWrites ? 1 : 0};
             case Risk.SuccessorLacksUsers(var replica, var master, var users) -> of(replica, master, users);
+            case Risk.FailoverBlocked(var replica) -> of(replica);
+            case Risk.FailoverNotBlocked(var replica, var master) -> of(replica, master);
             case Risk.ForeignSuccessor(var replica, var master) -> of(replica, master);
             case Risk.StaleSuccessor(var replica, var newer, var bytes) -> of(replica, newer, quantities.bytes(bytes));
             case Risk.SentinelsUninformed(var old, var replica) -> of(old, replica);

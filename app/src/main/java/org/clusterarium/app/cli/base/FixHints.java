@@ -41,12 +41,13 @@ public final class FixHints {
     /**
      * Returns the hint for a finding, if there is one.
      *
-     * @param all all findings of the check
+     * @param servers the deployment that was checked
      */
-    public static Optional<String> of(Finding finding, List<Finding> all) {
+    public static Optional<String> of(Finding finding, ClusterTopology servers) {
         return switch (finding) {
             case MembershipFinding.NoMajority f -> Optional.of(TAKE_OVER);
-            case SlotFinding.SlotsOfFailedOwner f -> Optional.of(hasNoReplica(f.owner(), all) ? GIVE_UP : TAKE_OVER);
+            case SlotFinding.SlotsOfFailedOwner f ->
+                Optional.of(canBeReplaced(f.owner(), servers) ? TAKE_OVER : GIVE_UP);
             case SlotFinding.SlotsOfLostOwner f -> Optional.of(GIVE_UP);
             case MembershipFinding.NodeFailed f -> Optional.of(FORGET);
             case SlotFinding.StrayKeys f -> Optional.of(KEYS);
@@ -58,21 +59,18 @@ public final class FixHints {
     /** Returns the hint for masters that have a living replica which a setting keeps out of elections. */
     static Optional<String> ofBlockedReplicas(List<Finding> alike, ClusterTopology servers) {
         return alike.stream()
-                .flatMap(finding -> switch (finding) {
-                    case PlacementFinding.MasterWithoutReplica f -> servers.replicasOf(f.master()).stream();
-                    case SlotFinding.SlotsOfFailedOwner f -> servers.replicasOf(f.owner()).stream();
-                    default -> Stream.<ClusterNode>empty();
-                })
+                .flatMap(finding -> finding instanceof PlacementFinding.MasterWithoutReplica alone
+                        ? servers.replicasOf(alone.master()).stream()
+                        : Stream.<ClusterNode>empty())
                 .filter(replica -> replica.isUsable() && replica.has(NodeFlag.NOFAILOVER))
                 .findFirst()
                 .map(replica -> replica.address().hostAndPort()
                         + " has cluster-replica-no-failover yes. If it has the keys of its master, set that to no");
     }
 
-    private static boolean hasNoReplica(NodeId master, List<Finding> findings) {
-        return findings.stream()
-                .anyMatch(finding -> finding instanceof PlacementFinding.MasterWithoutReplica alone
-                        && alone.master().equals(master));
+    /** A takeover also promotes a replica that may start no election. */
+    private static boolean canBeReplaced(NodeId master, ClusterTopology servers) {
+        return servers.replicasOf(master).stream().anyMatch(ClusterNode::isUsable);
     }
 
     public static Optional<String> of(PlanObstacle obstacle) {

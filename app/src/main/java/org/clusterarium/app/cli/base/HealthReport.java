@@ -140,7 +140,7 @@ public final class HealthReport {
                     ? words.providersHelp()
                     : words.help(finding, Progress.isImproving(finding, earlier))
                             + FixHints.ofBlockedReplicas(alike, servers)
-                                    .or(() -> FixHints.of(finding, health.findings()))
+                                    .or(() -> FixHints.of(finding, servers))
                                     .filter(any -> !health.isLeftToProvider(finding))
                                     .map(hint -> " (" + hint + ".)")
                                     .orElse("");

@@ -212,7 +212,8 @@ public final class CheckCommand extends ServerCommand {
                         "  replica " + replica.name() + " (" + replica.id().shortForm() + "...)"));
             }
             if (counted > 0) {
-                console.println("[OK] " + keys + " keys in " + Counted.of(counted, "master") + ".");
+                String total = keys + " keys in " + Counted.of(counted, "master") + ".";
+                console.println(areKeysCounted() ? "[OK] " + total : "[NOTE] " + total + " The rest was not counted.");
             }
             printDenied(console);
             if (topology.has(Capability.SLOTS) && areKeysCounted()) {

@@ -65,6 +65,7 @@ final class OperationReport implements OperationListener {
     private int slots;
     private long keys;
     private long foundKeys;
+    private boolean isPartialRollback;
 
     private @Nullable OperationRun currentRun;
     private @Nullable HandOverPrompt prompt;
@@ -92,9 +93,16 @@ final class OperationReport implements OperationListener {
         try (SafeStop ignored = new SafeStop(run::pause, INTERRUPTED)) {
             exit = printResult(work.run(), run.journal());
         }
-        return exit == 0 && run.state().operation().plan().mayLeaveStrayKeys() && warnAboutStrayKeys(session)
+        return run.state().phase() == OperationPhase.DONE
+                        && run.state().operation().plan().mayLeaveStrayKeys()
+                        && warnAboutStrayKeys(session)
                 ? 1
                 : exit;
+    }
+
+    /** Notes that the operation is a rollback that leaves steps out. It then is no success, even if all its own steps are done. */
+    void markAsPartialRollback() {
+        isPartialRollback = true;
     }
 
     /** Cancels an operation that failed before its first change, so that it does not block the next one. */
@@ -198,7 +206,7 @@ final class OperationReport implements OperationListener {
         if (console.json()) {
             console.printResult(() -> document(state, journal, seconds), () -> {});
         } else {
-            String mark = mark(state);
+            String mark = isPartialRollback && phase == OperationPhase.DONE ? "[WARNING] Undone in part:" : mark(state);
             boolean moves = !state.operation().plan().moves().isEmpty();
             int steps = state.steps(StepStatus.DONE).size();
             String what = moves
@@ -228,7 +236,11 @@ final class OperationReport implements OperationListener {
             }
         }
 
-        return phase == OperationPhase.DONE ? 0 : 1;
+        return isComplete(state) ? 0 : 1;
+    }
+
+    private boolean isComplete(OperationState state) {
+        return state.phase() == OperationPhase.DONE && !isPartialRollback;
     }
 
     private static String mark(OperationState state) {
@@ -310,7 +322,9 @@ final class OperationReport implements OperationListener {
         List<Finding> left = FixPlanner.keysLeft(now.observation(), now.holdings());
         FindingWords words = FindingWords.ofAddresses(now.picture().topology(), Locale.ENGLISH);
         left.forEach(finding -> console.warn(words.what(finding) + examples(finding, session) + "."
-                + FixHints.of(finding, List.of()).map(hint -> " " + hint + ".").orElse("")));
+                + FixHints.of(finding, now.picture().topology())
+                        .map(hint -> " " + hint + ".")
+                        .orElse("")));
         return !left.isEmpty();
     }
 
@@ -341,8 +355,8 @@ final class OperationReport implements OperationListener {
             failures.add(new Failure(step.number(), reason.what(), names.in(reason.text()), Remedy.of(reason)));
         }
         return new Document(
-                state.phase() == OperationPhase.DONE,
-                state.isVerified(),
+                isComplete(state),
+                isComplete(state) && state.isVerified(),
                 texts(state.checks()),
                 texts(state.unverifiedReasons()),
                 state.phase(),

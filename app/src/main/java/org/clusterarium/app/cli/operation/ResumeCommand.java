@@ -22,6 +22,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Rollbacks;
@@ -170,13 +171,17 @@ public final class ResumeCommand extends ServerCommand {
                 console,
                 environment.in(),
                 new PlainNames(now, recovery.rollBack().nodes()));
+        if (!recovery.irreversible().isEmpty()) {
+            report.markAsPartialRollback();
+        }
         try (OperationRun back = run.beginRollback(environment.journals(console::warn), recovery, now, report)) {
             int end = report.follow(session, back, () -> back.run(now));
-            if (end == 0 && !recovery.irreversible().isEmpty()) {
+            boolean isDone = back.state().phase() == OperationPhase.DONE;
+            if (isDone && !recovery.irreversible().isEmpty()) {
                 console.warn(
                         "the rollback is incomplete: it has left out the steps named above. They need a new plan.");
             }
-            if (end == 0 && run.state().operation().plan().kind() == PlanKind.MAINTENANCE && !console.json()) {
+            if (isDone && run.state().operation().plan().kind() == PlanKind.MAINTENANCE && !console.json()) {
                 new ServerVersions(session.refresh().answers()).afterRollBack().forEach(console::println);
             }
             return end;

@@ -207,7 +207,15 @@ public record Session(
         return found.stream()
                 .findFirst()
                 .or(() -> idAt(text).filter(id -> now.node(id).isPresent()))
-                .orElseThrow(() -> new RefusedException(PlanObstacle.NAME_UNKNOWN, text));
+                .orElseThrow(() -> new RefusedException(
+                        isLostServer(place, now) ? PlanObstacle.NAME_SILENT : PlanObstacle.NAME_UNKNOWN, text));
+    }
+
+    /** Outside a cluster, a master forgets a dead replica at once. Only Sentinels remember it. */
+    private boolean isLostServer(String hostAndPort, ClusterTopology now) {
+        return !now.has(Capability.BUS)
+                && troubles().stream()
+                        .anyMatch(trouble -> trouble.node().hostAndPort().equals(hostAndPort));
     }
 
     /** Parses an address; empty if the text is no address with a port. */

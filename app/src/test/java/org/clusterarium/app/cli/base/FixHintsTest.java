@@ -21,8 +21,12 @@ class FixHintsTest {
     void onlyAMasterWithAReplicaCanBeReplaced() {
         NodeId master = new NodeId("a".repeat(40));
         Finding failed = new SlotFinding.SlotsOfFailedOwner(master, SlotSet.ALL);
-        assertThat(FixHints.of(failed, List.of())).get().asString().contains("--takeover");
-        assertThat(FixHints.of(failed, List.of(new PlacementFinding.MasterWithoutReplica(master))))
+        ClusterTopology blocked =
+                new ClusterTopology(Shape.CLUSTER, List.of(replicaOf(master).with(NodeFlag.NOFAILOVER, true)));
+
+        assertThat(FixHints.ofBlockedReplicas(List.of(failed), blocked)).isEmpty();
+        assertThat(FixHints.of(failed, blocked)).get().asString().contains("--takeover");
+        assertThat(FixHints.of(failed, blocked.with(List.of(replicaOf(master).with(NodeFlag.FAIL, true)))))
                 .get()
                 .asString()
                 .contains("--with-unreachable-masters")
@@ -32,13 +36,7 @@ class FixHintsTest {
     @Test
     void aReplicaThatMayNotFailOverIsNamed() {
         NodeId master = new NodeId("a".repeat(40));
-        ClusterNode replica = ClusterNode.of(
-                        new NodeId("b".repeat(40)),
-                        new NodeAddress("db2", 7000, 17000),
-                        NodeFlag.MASTER,
-                        Optional.empty(),
-                        SlotSet.EMPTY)
-                .asReplicaOf(master);
+        ClusterNode replica = replicaOf(master);
         List<Finding> alone = List.of(new PlacementFinding.MasterWithoutReplica(master));
         ClusterTopology usual = new ClusterTopology(Shape.CLUSTER, List.of(replica));
 
@@ -47,5 +45,15 @@ class FixHintsTest {
                 .get()
                 .asString()
                 .startsWith("db2:7000 has cluster-replica-no-failover yes");
+    }
+
+    private static ClusterNode replicaOf(NodeId master) {
+        return ClusterNode.of(
+                        new NodeId("b".repeat(40)),
+                        new NodeAddress("db2", 7000, 17000),
+                        NodeFlag.MASTER,
+                        Optional.empty(),
+                        SlotSet.EMPTY)
+                .asReplicaOf(master);
     }
 }

@@ -169,6 +169,35 @@ class LeastRightsTest {
     }
 
     @Test
+    void aReplicaChangesItsShardOnlyWithTheRightToBlockItsFailover() {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 2, "--cluster-migration-barrier", "9")) {
+            assertThat(moveReplica(cluster)).isEqualTo("+cluster|replicate +config|get +config|set");
+            assertThat(commands.out()).contains("gets cluster-replica-no-failover yes");
+        }
+    }
+
+    @Test
+    void aReplicaWithoutConfigChangesItsShardAfterAWarning() {
+        try (TestDeployment cluster = TestDeployment.cluster(
+                2, 2, "--cluster-migration-barrier", "9", "--rename-command", "CONFIG", "HIDDEN")) {
+            assertThat(moveReplica(cluster)).isEqualTo("+cluster|replicate");
+            assertThat(commands.out()).containsPattern("WARNING.* has no CONFIG command");
+        }
+    }
+
+    private String moveReplica(TestDeployment cluster) {
+        String master = cluster.addresses().get(1).hostAndPort();
+        return complete(
+                cluster,
+                "cluster",
+                "replicate",
+                master,
+                cluster.addresses().get(2).hostAndPort(),
+                "--master-id",
+                master);
+    }
+
+    @Test
     void aUserWithoutAclCommandsIsStoppedBeforeAnySlotIsOpened() {
         try (TestDeployment cluster = TestDeployment.cluster(2, 0)) {
             cluster.everywhere("ACL", "SETUSER", "ann", "reset", "on", ">pw", "~*", "+@read", "+cluster", "+info");

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.FailoverBlock;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -15,7 +14,6 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.AwaitReplica}. A full sync of a big master takes time, so the step fails only if the link stays down with no sync in progress. */
@@ -33,23 +31,18 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
         rights.at(step.replica(), "info").at(step.master(), "info");
         if (context.isCluster()) {
             rights.at(step.replica(), "cluster|nodes");
+            blocker().needs(rights);
         }
     }
 
     @Override
     public void run(StepIo io) {
         awaitSync(io);
-        liftBlock(io);
+        blocker().lift(io);
     }
 
-    /** A refusal does no harm if the server has refused the block too. */
-    private void liftBlock(StepIo io) {
-        if (context.blocksFailoverOf(step.replica())) {
-            NodeReply reply = io.ask(step.replica(), FailoverBlock.LIFT);
-            if (!reply.isOk() && ownEntry(io).has(NodeFlag.NOFAILOVER)) {
-                throw new RefusedException(PlanObstacle.TAKES_IT_NOT, step.replica(), Reason.fromReply(reply));
-            }
-        }
+    private FailoverBlocker blocker() {
+        return new FailoverBlocker(context, step.replica());
     }
 
     /** The replica has caught up when it has what the master had when the link was first seen up. */
@@ -75,7 +68,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                     && replica.filter(NodeInfo::masterLinkUp).isPresent()
                     && !followsInCluster(io)) {
                 // the cluster has replaced the master, so waiting cannot help
-                liftBlock(io);
+                blocker().lift(io);
                 throw new RefusedException(PlanObstacle.MASTER_GONE, step.master());
             }
             goalOffset = isLinked && goalOffset < 0 ? master.orElseThrow().replicationOffset() : goalOffset;

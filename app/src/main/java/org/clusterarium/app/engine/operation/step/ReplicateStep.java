@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.FailoverBlock;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -26,6 +25,7 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
     public void needs(RequiredRights rights) {
         if (context.isCluster()) {
             rights.at(step.node(), "cluster|nodes", "cluster|replicate");
+            blocker().needs(rights);
         } else {
             rights.at(step.node(), "info", "replicaof");
         }
@@ -40,6 +40,8 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
         while (true) {
             ClusterTopology topology = context.isCluster() ? io.view(step.node()) : context.now();
             if (followsAlready(io, topology)) {
+                // the cluster may have moved it, and its sync may still run
+                blocker().block(io);
                 return;
             }
             new PlannedRoles(io).requireOtherCopy(step, topology);
@@ -57,15 +59,17 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
         }
     }
 
-    /** A server may refuse the {@link FailoverBlock}. The risk then remains as the preview names it. */
     private NodeReply replicate(StepIo io) {
-        boolean isBlocked = context.blocksFailoverOf(step.node())
-                && !(io.ask(step.node(), FailoverBlock.SET) instanceof NodeReply.Error);
+        blocker().block(io);
         NodeReply reply = io.ask(step.node(), command(step.master()));
-        if (isBlocked && reply instanceof NodeReply.Error) {
-            io.ask(step.node(), FailoverBlock.LIFT);
+        if (reply instanceof NodeReply.Error) {
+            blocker().lift(io);
         }
         return reply;
+    }
+
+    private FailoverBlocker blocker() {
+        return new FailoverBlocker(context, step.node());
     }
 
     private static boolean isUnknownNode(NodeReply reply) {

@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
@@ -56,11 +57,16 @@ public final class RequiredRights {
 
     /** Whether a node answers that it lacks an ability, so that a step sends other commands. Blocks. */
     boolean lacks(NodeId node, Ability ability) {
-        List<NodeReply> replies = ServerQuery.send(context.gateway(), context.addressOf(node), Abilities.QUESTIONS)
-                .toCompletableFuture()
-                .join();
+        List<NodeReply> replies = ask(node, Abilities.QUESTIONS);
         return replies.stream().allMatch(NodeReply::answered)
                 && !Abilities.of(replies).has(ability);
+    }
+
+    /** Asks a node what decides on the commands of a step. Blocks. */
+    List<NodeReply> ask(NodeId node, List<NodeCommand> questions) {
+        return ServerQuery.send(context.gateway(), context.addressOf(node), questions)
+                .toCompletableFuture()
+                .join();
     }
 
     RequiredRights atEach(List<NodeId> nodes, String... commands) {

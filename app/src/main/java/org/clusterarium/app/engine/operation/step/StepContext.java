@@ -23,7 +23,6 @@ import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.app.engine.operation.verify.ServerReader;
 import org.clusterarium.app.engine.operation.verify.TargetWatch;
 import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.operation.FailoverBlock;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
@@ -221,9 +220,5 @@ public final class StepContext {
         return !server.master()
                 && server.masterAddress().port() == addressOf(master).port()
                 && members().stream().noneMatch(member -> ServerRole.follows(server, member));
-    }
-
-    boolean blocksFailoverOf(NodeId replica) {
-        return FailoverBlock.applies(replica, plan, before());
     }
 }

@@ -25,10 +25,12 @@ import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.ReplicatePlanner;
@@ -160,7 +162,7 @@ class ChangeAfterPreflightTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REDIS_6_2", "REDIS_8_8"})
+    @EnumSource(names = {"REDIS_7", "REDIS_8_8"})
     void aMovedReplicaLeavesTheElectionToOneThatIsInSync(TestServer version) throws IOException {
         try (TestDeployment cluster = TestDeployment.cluster(version, 3, 3, "--cluster-migration-barrier", "9")) {
             RedisProcess moved = cluster.server(3);
@@ -197,6 +199,65 @@ class ChangeAfterPreflightTest {
             Await.until(
                     "the moved replica may take over again",
                     () -> !moved.ask("CLUSTER", "NODES").contains("nofailover"));
+        }
+    }
+
+    @Test
+    void aRollbackThatLeavesAStepOutIsNoSuccess() throws IOException {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-migration-barrier", "9")) {
+            NodeId replica = new NodeId(cluster.server(3).ask("CLUSTER", "MYID"));
+            NodeId master = new NodeId(cluster.server(1).ask("CLUSTER", "MYID"));
+            List<PlanStep> steps = List.of(
+                    new PlanStep.Replicate(replica, master),
+                    new PlanStep.AwaitReplica(replica, master),
+                    new PlanStep.Configure(master, "timeout", "77", "0", false, false),
+                    new PlanStep.Configure(replica, "timeout", "soon", "0", false, false));
+            assertThat(failures(
+                            cluster,
+                            picture -> new Plan(
+                                    Plan.PlanKind.REPLICATE,
+                                    DeploymentIdentity.of(picture.topology()),
+                                    List.of(),
+                                    steps),
+                            () -> {}))
+                    .contains(PlanObstacle.TAKES_IT_NOT);
+            cluster.server(0).kill();
+            Commands commands = new Commands(folder);
+            commands.set("CLUSTERARIUM_STATE_DIR", folder.toString());
+            String seed = cluster.server(1).address().hostAndPort();
+
+            assertThat(commands.execute("cluster", "resume", seed, "--roll-back"))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.said())
+                    .contains("Undone in part", "rollback is incomplete")
+                    .doesNotContain("[OK]");
+            commands.execute("cluster", "check", seed);
+            assertThat(commands.out()).contains("[NOTE] 0 keys in 2 masters").doesNotContain("[OK]");
+        }
+    }
+
+    @Test
+    void theRemovalOfADeadReplicaNamesTheWayOut() {
+        try (TestDeployment servers = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
+            String dead = servers.server(1).address().hostAndPort();
+            servers.server(1).kill();
+            Await.until(
+                    "the master has dropped it",
+                    () -> servers.server(0).ask("INFO").contains("connected_slaves:0"));
+            Commands commands = new Commands(folder);
+
+            assertThat(commands.execute(
+                            "cluster",
+                            "remove-node",
+                            servers.server(0).address().hostAndPort(),
+                            dead,
+                            dead,
+                            "--yes"))
+                    .isOne();
+
+            assertThat(commands.err()).contains("sentinel reset --forget-servers");
         }
     }
 
