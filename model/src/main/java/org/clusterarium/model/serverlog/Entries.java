@@ -126,7 +126,8 @@ final class Entries {
         if (before.isEmpty()) {
             return server.log != null && hasLineBefore(server, micros) && server.log.runs.getFirst().firstRole == 'M';
         }
-        return before.getLast().remark().role() == 'M' && !before.getLast().is(RemarkKind.FOLLOWS);
+        Entry last = before.getLast();
+        return last.remark().role() == 'M' && !last.is(RemarkKind.FOLLOWS) && !last.is(RemarkKind.MASTER_LOST);
     }
 
     private static List<Entry> slice(List<Entry> entries, long fromMicros, long toMicros) {

@@ -40,7 +40,7 @@ final class LoggedServer {
             this.source = process.source;
             this.remarks = ClusterResets.withoutTimeOutside(remarks);
             this.firstRole = remarks.stream()
-                    .map(Remark::role)
+                    .map(Remark::roleBefore)
                     .filter(role -> role != 'C')
                     .findFirst()
                     .orElse(process.firstRole);

@@ -26,4 +26,12 @@ record Remark(char role, long micros, RemarkKind kind, String subject, String ot
     boolean isSentBySentinel() {
         return other.contains(" name=sentinel-");
     }
+
+    /**
+     * The role of the writer just before this line. A replica that leaves its master logs that as {@code M}, even if it stays a replica.
+     * See findings/replica-logs-as-master-when-it-changes-its-master.sh.
+     */
+    char roleBefore() {
+        return kind == RemarkKind.MASTER_LOST || kind == RemarkKind.TOLD_TO_LEAD ? 'S' : role;
+    }
 }

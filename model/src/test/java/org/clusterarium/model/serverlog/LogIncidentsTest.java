@@ -170,6 +170,15 @@ class LogIncidentsTest {
                 of("NAME_UNUSABLE UNRESOLVED", "1 X # Failed to resolve hostname 'redis-0.redis'"));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9})
+    void aReplicaThatChangesItsMasterHasNotSteppedDown(int secondOfLostLink) {
+        String log = "1 S * RDB age 0 seconds\n" + secondOfLostLink + " M * Connection with master lost.\n"
+                + "9 S * Connecting to MASTER 10.0.0.2:6379\n9 S * REPLICAOF 10.0.0.2:6379 enabled" + BY_SENTINEL;
+
+        assertThat(results(log)).doesNotContain(Claim.Kind.STEPPED_DOWN);
+    }
+
     @Test
     void aMasterThatGotReplicaofHasNotHung() {
         LogReport report = read(List.of(
