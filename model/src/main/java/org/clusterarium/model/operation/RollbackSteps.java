@@ -46,6 +46,8 @@ final class RollbackSteps {
         toComplete.forEach(this::add);
         undo.steps().forEach(this::revise);
         reattachReplicas();
+        // a replica could not return before its master was restored, but has been reattached since
+        impossible.removeIf(step -> step instanceof PlanStep.Replicate it && then.follows(it.node(), it.master()));
     }
 
     private void add(PlanStep step) {

@@ -217,8 +217,16 @@ final class IdentityLinks {
                 .ifPresent(log -> linkTo(log, master));
         only(asked.stream()
                         .filter(one -> identities.of(one.by()) == identities.at(master))
+                        .filter(one -> coversRequest(one.by(), replica, sync))
                         .map(Request::about))
                 .ifPresent(address -> linkTo(replica, address));
+    }
+
+    /** A log that begins after the replica has connected can lack its request, and show only that of another replica. */
+    private boolean coversRequest(LoggedServer master, LoggedServer replica, Remark sync) {
+        Long connected = connects.getOrDefault(replica, new TreeMap<>()).floorKey(sync.micros());
+        return connected != null && master.fromMicros() < connected
+                || master.remarks().getFirst().kind() == RemarkKind.STARTING;
     }
 
     private boolean triesOtherMaster(LoggedServer replica, Remark sync, NodeAddress master) {

@@ -107,6 +107,7 @@ final class IncidentFinder {
                 .sorted(Comparator.comparing(one -> !one.isOfMaster))
                 .toList();
         if (ClusterOutages.isWithoutFailedNode(entries, start)
+                && !hasJustSteppedDown(start)
                 && away.stream().noneMatch(one -> one.server == start.by())) {
             boolean isProven = away.size() > 1
                     || entries.of(start.by(), start.micros(), start.micros() + Entries.SECOND)
@@ -145,6 +146,13 @@ final class IncidentFinder {
                 }
             }
         }
+    }
+
+    /** A replaced master that wakes from a hang can call the cluster down for a moment, although it reaches the others. */
+    private boolean hasJustSteppedDown(Entry line) {
+        return entries.of(line.by(), line.micros() - Entries.SECOND, line.micros())
+                .anyMatch(
+                        entry -> entry.is(RemarkKind.FOLLOWS) && entry.remark().role() == 'M');
     }
 
     /** Reports masters that became replicas without a known promotion. */

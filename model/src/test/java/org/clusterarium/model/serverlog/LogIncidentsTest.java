@@ -180,6 +180,32 @@ class LogIncidentsTest {
     }
 
     @Test
+    void aReplacedMasterThatWakesUpIsNotCalledAMinority() {
+        LogReport report = read(List.of(START
+                + "3 M # Cluster state changed: ok\n30 M # Configuration change detected. Reconfiguring myself as a replica of "
+                + B + "\n30 S # Cluster state changed: fail\n31 S # Cluster state changed: ok"));
+
+        assertThat(outcomes(report)
+                        .flatMap(outcome -> outcome.causes().stream())
+                        .map(Claim::kind))
+                .doesNotContain(Claim.Kind.MINORITY_OR_SLOT);
+    }
+
+    @Test
+    void aLogThatBeginsDuringASyncDoesNotNameItsReplica() {
+        LogReport report = read(List.of(
+                "1 M * Replication backlog created, my new replication IDs are '" + A + "' and '" + C + "'\n"
+                        + "1 M * Replica 10.0.0.3:6379 asks for synchronization\n20 M # Connection with replica 10.0.0.3:6379 lost.",
+                "1 S * Connecting to MASTER 10.0.0.1:6379\n1 S * Full resync from master: " + A + ":0",
+                "22 X # +sdown slave 10.0.0.3:6379 10.0.0.3 6379 @ shop 10.0.0.1 6379"));
+
+        assertThat(outcomes(report)
+                        .flatMap(outcome -> outcome.causes().stream())
+                        .map(Claim::kind))
+                .containsExactly(Claim.Kind.UNKNOWN);
+    }
+
+    @Test
     void aMasterThatGotReplicaofHasNotHung() {
         LogReport report = read(List.of(
                 "0 M * Running mode=standalone, port=6379.\n0 M * Ready to accept connections\n"

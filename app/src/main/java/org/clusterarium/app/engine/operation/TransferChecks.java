@@ -15,6 +15,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -61,7 +62,9 @@ final class TransferChecks {
 
     /** Refuses if the target counts keys that none of its slots shows. Atomic migration would delete them, and a client may have written them. */
     private void requireNoHiddenKeys(NodeId target) {
+        // a target that is a replica now has the keys of its master, and drops them when a rollback resets it
         long hidden = now.node(target)
+                .filter(ClusterNode::isMaster)
                 .flatMap(node -> servers.of(target)
                         .version()
                         .map(version -> MasterProbes.hiddenKeys(gateway, addresses.addressOf(target), node, version)))

@@ -238,6 +238,36 @@ class ChangeAfterPreflightTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_7", "REDIS_8_8"})
+    void aRollbackRestoresADrainedMasterThatHasBecomeAReplica(TestServer version) throws IOException {
+        try (TestDeployment cluster = TestDeployment.cluster(
+                version, 3, 3, "--cluster-migration-barrier", "9", "--cluster-node-timeout", "5000")) {
+            NodeId leaving = new NodeId(cluster.server(0).ask("CLUSTER", "MYID"));
+            cluster.send(0, "SET", "b", "kept");
+            cluster.send(1, "SET", "c", "kept");
+            cluster.send(2, "SET", "a", "kept");
+            assertThat(failures(
+                            cluster,
+                            removalOf(leaving),
+                            () -> cluster.everywhere("ACL", "SETUSER", "default", "-cluster|forget")))
+                    .isNotEmpty();
+            Await.until(
+                    "the drained master is a replica",
+                    () -> cluster.server(0).ask("INFO").contains("master_link_status:up"));
+            Commands commands = new Commands(folder);
+            commands.set("CLUSTERARIUM_STATE_DIR", folder.toString());
+
+            assertThat(commands.execute(
+                            "cluster", "resume", cluster.server(1).address().hostAndPort(), "--roll-back"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(cluster.server(0).ask("GET", "b")).isEqualTo("kept");
+            assertThat(cluster.server(3).ask("CLUSTER", "NODES")).contains("myself,slave " + leaving);
+        }
+    }
+
     @Test
     void theRemovalOfADeadReplicaNamesTheWayOut() {
         try (TestDeployment servers = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
