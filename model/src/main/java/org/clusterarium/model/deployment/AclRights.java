@@ -135,6 +135,7 @@ public final class AclRights {
             "restore ~ 0 value",
             "restore-asking ~ 0 value",
             "scan 0",
+            "select 0",
             "slaveof value value",
             "type ~");
 

@@ -207,7 +207,7 @@ class LeastRightsTest {
             assertThat(commands.execute(
                             "cluster", "reshard", seed, "--to", target, "--slots", "9", "--user", "ann", "--yes"))
                     .isEqualTo(1);
-            assertThat(commands.err()).contains("lacks permissions", "+migrate", "+restore-asking");
+            assertThat(commands.err()).contains("lacks permissions", "+migrate", "+restore-asking", "+select");
             assertThat(views(cluster)).isEqualTo(before);
         }
     }

@@ -248,10 +248,8 @@ class ChangeAfterPreflightTest {
             cluster.send(1, "SET", "c", "kept");
             cluster.send(2, "SET", "a", "kept");
             assertThat(failures(
-                            cluster,
-                            removalOf(leaving),
-                            () -> cluster.everywhere("ACL", "SETUSER", "default", "-cluster|forget")))
-                    .isNotEmpty();
+                            cluster, removalOf(leaving).andThen(plan -> failingAfterTheSync(plan, leaving)), () -> {}))
+                    .contains(PlanObstacle.TAKES_IT_NOT);
             Await.until(
                     "the drained master is a replica",
                     () -> cluster.server(0).ask("INFO").contains("master_link_status:up"));
@@ -289,6 +287,16 @@ class ChangeAfterPreflightTest {
 
             assertThat(commands.err()).contains("sentinel reset --forget-servers");
         }
+    }
+
+    private static Plan failingAfterTheSync(Plan removal, NodeId node) {
+        Stream<PlanStep> first = removal.steps().stream().takeWhile(step -> !(step instanceof PlanStep.AwaitClients));
+        PlanStep refused = new PlanStep.Configure(node, "timeout", "soon", "0", false, false);
+        return new Plan(
+                removal.kind(),
+                removal.madeFor(),
+                removal.nodes(),
+                Stream.concat(first, Stream.of(refused)).toList());
     }
 
     private static Function<ClusterPicture, Plan> removalOf(NodeId node) {
