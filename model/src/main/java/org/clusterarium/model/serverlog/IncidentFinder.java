@@ -66,8 +66,10 @@ final class IncidentFinder {
                 .because(absence, entries);
         obstacles.addTo(draft, absence);
         if (absence.end != null && absence.end.is(RemarkKind.READY)) {
-            absence.processEndMicros()
-                    .ifPresent(ended ->
+            // a log that begins later can lack a whole run of the server
+            absence.processEndMicros().stream()
+                    .filter(ended -> entries.hasLineBefore(absence.server, ended + 1))
+                    .forEach(ended ->
                             draft.notes.add(Claim.of(Kind.DOWN_FOR, absence.server, absence.endMicros() - ended)));
         }
         return draft;

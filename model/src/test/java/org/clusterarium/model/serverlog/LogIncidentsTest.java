@@ -206,6 +206,23 @@ class LogIncidentsTest {
     }
 
     @Test
+    void onlyALogThatReachesBackGivesTheTimeOfAnOutage() {
+        String restart = START.replace("0 M", "30 M")
+                .replace("Ready to", "DB loaded from append only file: 0.1 seconds\n30 M * Ready to");
+        String replica =
+                "1 S * Connecting to MASTER 10.0.0.1:7000\n9 S # Connection with master lost.\n9 S # Error condition on socket for SYNC: Connection refused";
+
+        assertThat(outcomes(read(List.of(START + restart, replica)))
+                        .flatMap(outcome -> outcome.notes().stream())
+                        .map(Claim::kind))
+                .contains(Claim.Kind.DOWN_FOR);
+        assertThat(outcomes(read(List.of(restart, replica)))
+                        .flatMap(outcome -> outcome.notes().stream())
+                        .map(Claim::kind))
+                .doesNotContain(Claim.Kind.DOWN_FOR);
+    }
+
+    @Test
     void aMasterThatGotReplicaofHasNotHung() {
         LogReport report = read(List.of(
                 "0 M * Running mode=standalone, port=6379.\n0 M * Ready to accept connections\n"
