@@ -289,7 +289,7 @@ public sealed interface Risk {
     @Rated(Level.LOW)
     record FullSync(NodeId replica, NodeId master, long bytes) implements Risk {}
 
-    /** A replica that changes its shard has {@code cluster-replica-no-failover yes} until it is in sync. */
+    /** A replica that changes its shard has {@code cluster-replica-no-failover yes} from its own step until it is in sync. */
     @WireName("FailoverBlocked")
     @Rated(Level.LOW)
     record FailoverBlocked(NodeId replica) implements Risk {}

@@ -153,15 +153,18 @@ final class IncidentFinder {
     /** A replaced master that wakes from a hang can call the cluster down for a moment, although it reaches the others. */
     private boolean hasJustSteppedDown(Entry line) {
         return entries.of(line.by(), line.micros() - Entries.SECOND, line.micros())
-                .anyMatch(
-                        entry -> entry.is(RemarkKind.FOLLOWS) && entry.remark().role() == 'M');
+                .anyMatch(IncidentFinder::isStepDown);
+    }
+
+    private static boolean isStepDown(Entry entry) {
+        return entry.is(RemarkKind.FOLLOWS) && entry.remark().role() == 'M';
     }
 
     /** Reports masters that became replicas without a known promotion. */
     private void addStepsDown() {
         for (Entry entry : entries.all()) {
             Remark remark = entry.remark();
-            if (entry.is(RemarkKind.FOLLOWS) && remark.role() == 'M') {
+            if (isStepDown(entry)) {
                 Identity master = entries.identities.withId(remark.subject());
                 addStepDown(entry, master)
                         .ifPresent(draft ->
