@@ -3,7 +3,6 @@ package org.clusterarium.model.operation;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
@@ -23,16 +22,9 @@ import org.clusterarium.model.topology.NodeId;
  * The shard then loses all keys: findings/moved-replica-takes-over-with-the-keys-of-its-old-shard.sh.
  */
 public final class FailoverBlock {
-    private static final String SETTING = "cluster-replica-no-failover";
-
-    public static final NodeCommand QUESTION = NodeCommand.of("CONFIG", "GET", SETTING);
+    public static final String SETTING = "cluster-replica-no-failover";
 
     private FailoverBlock() {}
-
-    /** The command that sets the block with {@code yes}, or lifts it with {@code no}. */
-    public static NodeCommand command(String value) {
-        return NodeCommand.of("CONFIG", "SET", SETTING, value);
-    }
 
     /** Warns of each block that an operation may have set, and has not lifted. */
     public static List<Reason> warnings(OperationState state) {

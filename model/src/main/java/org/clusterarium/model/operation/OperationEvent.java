@@ -38,6 +38,10 @@ public sealed interface OperationEvent {
     record Noted(NodeId node, boolean returned, String runId, String version, long keys, String settings)
             implements OperationEvent {}
 
+    /** A node is about to get a {@link RolePin}, or no longer has it. */
+    @WireName("Pinned")
+    record Pinned(NodeId node, boolean isPinned) implements OperationEvent {}
+
     /** The servers were asked for the result of a step, or of the part of it that was carried out. */
     @WireName("Verified")
     record Verified(int step, Verification result) implements OperationEvent {}

@@ -177,7 +177,8 @@ public final class OperationState {
         Stream<Reason> unreached = Stream.of(operation.plan().unreached())
                 .filter(nodes -> !nodes.isEmpty())
                 .map(nodes -> Reason.of(PlanObstacle.CHECK_UNREACHED, nodes));
-        return Stream.of(unreached, doubted, unchecked)
+        Stream<Reason> pinned = phase() == OperationPhase.DONE ? RolePin.warnings(this).stream() : Stream.empty();
+        return Stream.of(unreached, pinned, doubted, unchecked)
                 .flatMap(some -> some)
                 .distinct()
                 .toList();
@@ -224,6 +225,11 @@ public final class OperationState {
         return phase() == OperationPhase.DONE && unverifiedReasons().isEmpty();
     }
 
+    /** Whether this is a rollback that leaves steps out. It then is no success, even if all its own steps are done. */
+    public boolean isPartialRollback() {
+        return results().stream().anyMatch(result -> result.what().what() == PlanObstacle.UNDONE_IN_PART);
+    }
+
     /** Whether keys or slots were limited at any time. */
     public boolean wasPaced() {
         return eventsOf(OperationEvent.Paced.class).findAny().isPresent();
@@ -236,7 +242,7 @@ public final class OperationState {
                 .reduce(OperationPace.FULL, (earlier, later) -> later);
     }
 
-    private <T> Stream<T> eventsOf(Class<T> kind) {
+    <T> Stream<T> eventsOf(Class<T> kind) {
         return retainedEvents.stream().filter(kind::isInstance).map(kind::cast);
     }
 
@@ -344,6 +350,7 @@ public final class OperationState {
             case OperationEvent.Copying copying -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Paced paced -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Noted noted -> new OperationState(operation, statuses, reasons, request, then);
+            case OperationEvent.Pinned pinned -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Verified verified -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Done done -> step(done.step(), StepStatus.DONE, true, then);
             case OperationEvent.Stopped stopped -> step(stopped.step(), StepStatus.PENDING, true, then);

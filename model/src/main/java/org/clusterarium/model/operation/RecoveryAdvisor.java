@@ -66,7 +66,8 @@ public final class RecoveryAdvisor {
         views.forEach(view -> this.views.put(view.observer(), view.topology()));
         ClusterTopology seen = mergeSuspectingSilent(views);
         this.identity = DeploymentIdentity.of(seen);
-        this.preparation = OrphanedSlots.repair(operation, views, seen);
+        this.preparation = new ArrayList<>(OrphanedSlots.repair(operation, views, seen));
+        preparation.addAll(RolePin.releaseSteps(state, seen));
         this.now = preparation.isEmpty() ? seen : Projection.after(seen, operation.plan(), preparation);
     }
 
@@ -106,13 +107,15 @@ public final class RecoveryAdvisor {
         }
         List.of(advice, toComplete, done, left, stranded).forEach(Collections::reverse);
         // undoing a rollback must not set its block again for good
-        done.removeIf(step -> FailoverBlock.isLift(step, operation.plan()));
+        done.removeIf(
+                step -> FailoverBlock.isLift(step, operation.plan()) || RolePin.isRelease(step, operation.plan()));
         UndoPlanner.Undo undo = UndoPlanner.undo(operation.plan(), operation.before(), done);
         RollbackSteps back = new RollbackSteps(undo.plan(), toComplete, knownMembers(), now);
         for (NodeId replica : FailoverBlock.remaining(state, now)) {
             left.add(FailoverBlock.warning(replica));
             back.liftBlock(replica);
         }
+        left.addAll(RolePin.warnings(state));
         List<PlanStep> irreversible = new ArrayList<>(undo.irreversible());
         irreversible.addAll(stranded);
         irreversible.addAll(back.impossible);

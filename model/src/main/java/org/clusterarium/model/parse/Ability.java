@@ -21,6 +21,8 @@ public enum Ability {
     FAILOVER(6, 2, "failover"),
     /** CLUSTER FAILOVER works while the master has not sent its replicas anything yet. */
     FAILOVER_AT_OFFSET_ZERO(6, 2),
+    /** {@code cluster-allow-replica-migration}. */
+    OPTIONAL_REPLICA_MIGRATION(6, 2),
     /** SET with PXAT. */
     ABSOLUTE_SET(6, 2),
     /** PEXPIRETIME. Replicas get each expiry as a point in time. */

@@ -136,6 +136,12 @@ public record Plan(
         return SlotSet.union(moves().stream().map(SlotMove::slots));
     }
 
+    /** Whether all slots that this master has now change hands. */
+    public boolean drains(NodeId master, ClusterTopology now) {
+        SlotSet owned = now.slotsOf(master);
+        return !owned.isEmpty() && owned.minus(movedSlots()).isEmpty();
+    }
+
     /** The Sentinels that join the deployment by this plan. */
     public List<NodeAddress> joiningSentinels() {
         return steps.stream()

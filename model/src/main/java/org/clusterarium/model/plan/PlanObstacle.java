@@ -53,7 +53,7 @@ public enum PlanObstacle {
     NAME_WITH_PASSWORD(
             "Do not put a password into the address of a node, because process lists show arguments: use REDISCLI_AUTH, --askpass or --pass-file"),
     NAME_SILENT(
-            "{0} cannot be reached, and no master lists it. If it is gone for good, sentinel reset --forget-servers lets Sentinels forget it"),
+            "{0} cannot be reached, and no master lists it. Only Sentinels, if there are any, still know it: sentinel reset --forget-servers removes it there"),
     NAME_UNKNOWN("No node is called {0}; a node is named by its address, as host:port, or by the beginning of its id"),
     ONLY_LOCAL("The master is known as {0}, which means another machine on {1}. Connect to it by its network address"),
     HAS_REPLICAS("The node is a master with replicas. Let one of them take over first: {0}"),
@@ -404,8 +404,9 @@ public enum PlanObstacle {
     EMPTIED_SINCE("{0} has lost all its keys since the plan was made"),
     REFUSES_WRITES_NOW("{0} refuses writes now"),
     RESTARTED_SINCE("{0} has restarted since the plan was made, and may have other data now"),
-    STILL_NO_FAILOVER(
-            "{0} may still have cluster-replica-no-failover yes. If you neither resume nor roll back, set it to no after the sync"),
+    STILL_NO_FAILOVER("{0} may still have cluster-replica-no-failover yes. It must be no again after the sync"),
+    STILL_PINNED("{0} may still have cluster-allow-replica-migration no. It was yes before this operation"),
+    UNDONE_IN_PART("the rollback is incomplete: it has left out steps ({0}). They need a new plan"),
     OPENED_SINCE("{0} has opened slots since the plan was made: {1}"),
     CLOSED_SINCE("{0} has closed slots since the plan was made, perhaps by order of another tool: {1}"),
     LIVES_AGAIN("master {0} answers again. Make a new plan, so that it can take part in the failover"),

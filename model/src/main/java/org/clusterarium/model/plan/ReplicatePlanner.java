@@ -66,7 +66,14 @@ public final class ReplicatePlanner {
                         .anyMatch(step -> step instanceof PlanStep.Replicate(var moved, var master)
                                 && moved.equals(node)
                                 && !before.topMaster(node).equals(before.topMaster(master))
-                                && before.replicasOf(master).stream().anyMatch(ReplicatePlanner::isCandidate));
+                                && hasCandidate(master, step, plan, before));
+    }
+
+    /** Whether a master has a replica that can take over, or gets one before this step. */
+    private static boolean hasCandidate(NodeId master, PlanStep step, Plan plan, ClusterTopology before) {
+        ClusterTopology then = Projection.after(
+                before, plan, plan.steps().subList(0, plan.steps().indexOf(step)));
+        return then.replicasOf(master).stream().anyMatch(ReplicatePlanner::isCandidate);
     }
 
     private static boolean isCandidate(ClusterNode node) {

@@ -245,10 +245,15 @@ public sealed interface Risk {
     @Rated(Level.MEDIUM)
     record FewMasters(int masters) implements Risk {}
 
-    /** The last slot of a master leaves: servers make it a replica of the new owner unless {@code cluster-allow-replica-migration} is no. */
+    /** The last slot of a master leaves. It and its replicas have {@code cluster-allow-replica-migration no} meanwhile, and keep their roles. */
     @WireName("Emptied")
     @Rated(Level.LOW)
     record Emptied(NodeId node) implements Risk {}
+
+    /** As {@link Emptied}, but a node of the shard may lack that setting, or forbids CONFIG. It can then follow the receiver, and win an election without its keys. */
+    @WireName("EmptiedUnpinned")
+    @Rated(Level.MEDIUM)
+    record EmptiedUnpinned(NodeId node) implements Risk {}
 
     /** These slots are given to a node that does not have their keys; should the old owner come back, they are lost. */
     @WireName("KeysLeftBehind")

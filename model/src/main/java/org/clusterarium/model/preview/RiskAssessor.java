@@ -15,6 +15,7 @@ import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
@@ -192,9 +193,20 @@ final class RiskAssessor {
         plan.moves().stream()
                 .map(SlotMove::source)
                 .distinct()
-                .flatMap(source -> after.node(source).stream())
-                .filter(source -> source.isMaster() && source.slots().isEmpty())
-                .forEach(source -> risks.add(new Risk.Emptied(source.id())));
+                .filter(source -> plan.drains(source, picture.topology())
+                        && after.slotsOf(source).isEmpty())
+                .forEach(source ->
+                        risks.add(canPin(source) ? new Risk.Emptied(source) : new Risk.EmptiedUnpinned(source)));
+    }
+
+    /** Whether a move can set {@code cluster-allow-replica-migration} on a master and its live replicas. */
+    private boolean canPin(NodeId master) {
+        return picture.topology().nodes().stream()
+                .filter(node -> node.isUsable()
+                        && picture.topology().topMaster(node.id()).equals(master))
+                .map(node -> picture.factsOf(node.id()))
+                .allMatch(server -> server.config() == ServerState.ConfigAccess.NOT_FORBIDDEN
+                        && server.has(Ability.OPTIONAL_REPLICA_MIGRATION));
     }
 
     private void assessMemory() {

@@ -45,6 +45,37 @@ class ReplicaRecoveryTest {
     }
 
     @Test
+    void theFirstReplicaToArriveIsACandidateForTheSecond() {
+        Plan both =
+                plan(PlanKind.REPLICATE, new PlanStep.Replicate(id(5), id(1))).after(MOVE);
+
+        assertThat(ReplicatePlanner.blocksFailover(id(3), both, noFailover(BEFORE, 4)))
+                .isFalse();
+        assertThat(ReplicatePlanner.blocksFailover(id(5), both, noFailover(BEFORE, 4)))
+                .isTrue();
+    }
+
+    @Test
+    void aRecoveryReleasesThePinsThatACrashHasLeft() {
+        Plan drain =
+                plan(PlanKind.RESHARD, new PlanStep.MoveSlots(new Plan.SlotMove(id(0), id(1), BEFORE.slotsOf(id(0)))));
+        OperationState crashed = after(0, drain, BEFORE)
+                .after(new OperationEvent.Pinned(id(0), true))
+                .after(new OperationEvent.Pinned(id(3), true))
+                .after(new OperationEvent.Pinned(id(0), false));
+
+        Recovery recovery = RecoveryAdvisor.advise(crashed, views(BEFORE, 0, 1, 2, 3, 4, 5));
+
+        assertThat(recovery.left()).containsExactly(Reason.of(PlanObstacle.STILL_PINNED, id(3)));
+        assertThat(recovery.preparation())
+                .containsExactly(new PlanStep.Configure(id(3), RolePin.SETTING, "yes", "no", false, false))
+                .isEqualTo(recovery.rollBack().steps());
+        assertThat(RecoveryAdvisor.advise(crashed, views(BEFORE, 0, 1, 2, 4, 5)).preparation())
+                .as("a silent node must not hold up the recovery")
+                .isEmpty();
+    }
+
+    @Test
     void onlyAStopDuringTheSyncWarnsOfTheBlock() {
         assertThat(FailoverBlock.warnings(after(0, MOVE, BEFORE))).isEmpty();
         assertThat(FailoverBlock.warnings(after(1, MOVE, BEFORE))).hasSize(1);

@@ -373,13 +373,23 @@ class PlanPreviewTest {
     }
 
     @Test
-    void aMasterThatGivesAllAwayDoesNotStayOne() {
+    void aDrainedShardKeepsItsRolesOnlyIfAllItsServersHaveTheSetting() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         SlotSet all = topology.node(id(0)).orElseThrow().slots();
         Plan reshard = ReshardPlanner.plan(ClusterPicture.of(topology), new ReshardRequest.Chosen(id(1), all));
         assertThat(PlanPreview.of(reshard, ClusterPicture.of(topology), MoveRates.DEFAULT)
                         .risks())
-                .contains(new Risk.Emptied(id(0)));
+                .contains(new Risk.EmptiedUnpinned(id(0)));
+        Map.of("redis 6.2.0", new Risk.Emptied(id(0)), "redis 6.0.20", new Risk.EmptiedUnpinned(id(0)))
+                .forEach((replica, risk) -> {
+                    ClusterPicture picture = picture(
+                            topology,
+                            SlotLoad.UNIFORM,
+                            Map.of(id(0), running("redis 7.0.15"), id(3), running(replica)));
+                    assertThat(PlanPreview.of(reshard, picture, MoveRates.DEFAULT)
+                                    .risks())
+                            .contains(risk);
+                });
     }
 
     @Test
@@ -388,7 +398,7 @@ class PlanPreviewTest {
         ClusterPicture picture = ClusterPicture.of(topology);
         Plan leave = RemoveNodePlanner.plan(picture, new RemoveNodeRequest(id(0), Measure.SLOTS, false, false));
         List<Risk> risks = PlanPreview.of(leave, picture, MoveRates.DEFAULT).risks();
-        assertThat(risks).contains(new Risk.FewMasters(2)).noneMatch(Risk.Emptied.class::isInstance);
+        assertThat(risks).contains(new Risk.FewMasters(2), new Risk.EmptiedUnpinned(id(0)));
         assertThat(PlanPreview.of(leave, picture, MoveRates.DEFAULT)
                         .nodes()
                         .get(0)

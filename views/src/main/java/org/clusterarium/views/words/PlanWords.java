@@ -226,6 +226,7 @@ public final class PlanWords {
             case Risk.Uncovered(var slots) -> of(slots);
             case Risk.FewMasters(var masters) -> of(masters);
             case Risk.Emptied(var node) -> of(node);
+            case Risk.EmptiedUnpinned(var node) -> of(node);
             case Risk.KeysLeftBehind(var node, var slots) -> of(node, slots);
             case Risk.SlotsInherited(var node, var slots, var failed) -> of(node, slots, failed);
             case Risk.KeysInTheWay(var target, var slots) -> of(target, slots);

@@ -65,7 +65,6 @@ final class OperationReport implements OperationListener {
     private int slots;
     private long keys;
     private long foundKeys;
-    private boolean isPartialRollback;
 
     private @Nullable OperationRun currentRun;
     private @Nullable HandOverPrompt prompt;
@@ -98,11 +97,6 @@ final class OperationReport implements OperationListener {
                         && warnAboutStrayKeys(session)
                 ? 1
                 : exit;
-    }
-
-    /** Notes that the operation is a rollback that leaves steps out. It then is no success, even if all its own steps are done. */
-    void markAsPartialRollback() {
-        isPartialRollback = true;
     }
 
     /** Cancels an operation that failed before its first change, so that it does not block the next one. */
@@ -206,8 +200,11 @@ final class OperationReport implements OperationListener {
         if (console.json()) {
             console.printResult(() -> document(state, journal, seconds), () -> {});
         } else {
-            String mark = isPartialRollback && phase == OperationPhase.DONE ? "[WARNING] Undone in part:" : mark(state);
-            boolean moves = !state.operation().plan().moves().isEmpty();
+
+            // a resume may find that all slots have moved
+            boolean moves = phase == OperationPhase.DONE
+                    ? slots > 0
+                    : !state.operation().plan().moves().isEmpty();
             int steps = state.steps(StepStatus.DONE).size();
             String what = moves
                     ? Counted.of(slots, "slot") + " with " + Counted.of(keys, "key") + " moved"
@@ -215,7 +212,7 @@ final class OperationReport implements OperationListener {
                             + Counted.of(state.operation().steps().size(), "step") + " done"
                             + (keys > 0 ? ", " + Counted.of(keys, "key") + " brought" : "")
                             + (foundKeys > 0 ? ", " + Counted.of(foundKeys, "key") + " already there" : "");
-            console.printf("%s %s in %.2f s.%n", mark, what, seconds);
+            console.printf("%s %s in %.2f s.%n", mark(state), what, seconds);
             if (phase == OperationPhase.DONE) {
                 texts(state.unverifiedReasons()).stream()
                         .limit(MAX_DOUBTS)
@@ -240,10 +237,13 @@ final class OperationReport implements OperationListener {
     }
 
     private boolean isComplete(OperationState state) {
-        return state.phase() == OperationPhase.DONE && !isPartialRollback;
+        return state.phase() == OperationPhase.DONE && !state.isPartialRollback();
     }
 
     private static String mark(OperationState state) {
+        if (state.phase() == OperationPhase.DONE && state.isPartialRollback()) {
+            return "[WARNING] Undone in part:";
+        }
         if (!state.isVerified()) {
             return state.phase() == OperationPhase.DONE ? "[WARNING] Done, not verified:" : "[STOPPED]";
         }

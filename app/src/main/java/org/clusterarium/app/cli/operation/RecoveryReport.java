@@ -93,11 +93,13 @@ final class RecoveryReport {
         return left.isEmpty() ? 0 : 1;
     }
 
-    /** {@code cluster fix} lifts no failover block, and reaches a forgotten node only by its address. */
+    /** {@code cluster fix} restores no setting of an operation, and reaches a forgotten node only by its address. */
     private String repairHint(List<Reason> left) {
         boolean canFix = left.stream()
                 .map(Reason::what)
-                .anyMatch(what -> what != PlanObstacle.FORGOTTEN_ONLY && what != PlanObstacle.STILL_NO_FAILOVER);
+                .anyMatch(what -> what != PlanObstacle.FORGOTTEN_ONLY
+                        && what != PlanObstacle.STILL_NO_FAILOVER
+                        && what != PlanObstacle.STILL_PINNED);
         String forgotten = left.stream()
                 .filter(reason -> reason.what() == PlanObstacle.FORGOTTEN_COPY)
                 .map(reason -> " " + reason.facts().getFirst())

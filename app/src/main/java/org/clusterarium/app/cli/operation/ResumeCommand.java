@@ -171,16 +171,11 @@ public final class ResumeCommand extends ServerCommand {
                 console,
                 environment.in(),
                 new PlainNames(now, recovery.rollBack().nodes()));
-        if (!recovery.irreversible().isEmpty()) {
-            report.markAsPartialRollback();
-        }
+
         try (OperationRun back = run.beginRollback(environment.journals(console::warn), recovery, now, report)) {
             int end = report.follow(session, back, () -> back.run(now));
             boolean isDone = back.state().phase() == OperationPhase.DONE;
-            if (isDone && !recovery.irreversible().isEmpty()) {
-                console.warn(
-                        "the rollback is incomplete: it has left out the steps named above. They need a new plan.");
-            }
+
             if (isDone && run.state().operation().plan().kind() == PlanKind.MAINTENANCE && !console.json()) {
                 new ServerVersions(session.refresh().answers()).afterRollBack().forEach(console::println);
             }

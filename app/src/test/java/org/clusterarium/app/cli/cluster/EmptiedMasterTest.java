@@ -3,7 +3,9 @@ package org.clusterarium.app.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.operation.RolePin;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A master whose last slot leaves becomes a replica of whoever got it: an end, not a fault. */
+/** A master whose last slot leaves keeps its role, and so do its replicas. Without CONFIG they follow the receiver, which is no fault. */
 @Tag("slow")
 class EmptiedMasterTest {
     @TempDir
@@ -20,11 +22,13 @@ class EmptiedMasterTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REDIS_7", "REDIS_8_6", "VALKEY_9"})
-    void allThatItHadMayLeave(TestServer server) {
+    void withoutConfigItFollowsTheReceiverAfterAWarning(TestServer server) {
         Commands commands = new Commands(folder);
-        try (TestDeployment cluster = TestDeployment.cluster(server, 3, 0, "--cluster-node-timeout", "5000")) {
+        try (TestDeployment cluster = TestDeployment.cluster(
+                server, 3, 0, "--cluster-node-timeout", "5000", "--rename-command", "CONFIG", "HIDDEN")) {
             String seed = cluster.addresses().get(0).hostAndPort();
             succeed(commands, "reshard", seed, "--slot-ranges", "10922-16383", "--to", seed, "--yes");
+            assertThat(commands.out()).containsPattern("WARNING.* may follow the receiver");
             Await.until(
                     () -> "it follows",
                     () -> cluster.send(2, "INFO", "replication")
@@ -37,6 +41,38 @@ class EmptiedMasterTest {
             succeed(commands, "check", seed, "--accept", "FewMasters");
             assertThat(commands.out()).contains("1 replica.");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6_2", "REDIS_7", "REDIS_8_8", "VALKEY_9"})
+    void itsShardKeepsItsRolesAndItsSettings(TestServer server) {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(server, 3, 3, "--cluster-node-timeout", "5000")) {
+            String seed = cluster.addresses().get(0).hostAndPort();
+            cluster.send(2, "SET", "a", "kept");
+
+            succeed(commands, "reshard", seed, "--slot-ranges", "10922-16383", "--to", seed, "--yes");
+
+            assertThat(commands.out()).contains("[OK]", "its shard has cluster-allow-replica-migration no");
+            assertThat(cluster.server(2).ask("CLUSTER", "NODES")).contains("myself,master");
+            assertThat(cluster.server(5).ask("CLUSTER", "NODES"))
+                    .contains("myself,slave " + cluster.server(2).ask("CLUSTER", "MYID"));
+            assertThat(List.of(migration(cluster, 2), migration(cluster, 5))).containsOnly("yes");
+
+            cluster.send(4, "CONFIG", "SET", RolePin.SETTING, "no");
+            succeed(commands, "del-node", seed, cluster.addresses().get(1).hostAndPort(), "--yes");
+
+            assertThat(List.of(migration(cluster, 1), migration(cluster, 4))).containsExactly("yes", "no");
+            assertThat(cluster.server(0).ask("GET", "a")).isEqualTo("kept");
+        }
+    }
+
+    private static String migration(TestDeployment cluster, int server) {
+        return cluster.send(server, "CONFIG", "GET", RolePin.SETTING)
+                .items()
+                .getLast()
+                .text()
+                .orElseThrow();
     }
 
     private static void succeed(Commands commands, String... words) {

@@ -310,6 +310,13 @@ public final class OperationRun implements AutoCloseable {
                 rollbackListener);
         try {
             state.losses().forEach(loss -> back.markUnverified(0, Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
+            if (!recovery.irreversible().isEmpty()) {
+                back.markUnverified(
+                        0,
+                        Reason.of(
+                                PlanObstacle.UNDONE_IN_PART,
+                                recovery.irreversible().size()));
+            }
             cancel();
             return back;
         } catch (IOException | RuntimeException e) {

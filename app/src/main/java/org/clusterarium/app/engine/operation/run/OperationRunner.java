@@ -33,6 +33,7 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
+import org.clusterarium.model.operation.RolePin;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -164,6 +165,7 @@ public final class OperationRunner {
             prepare(Step.of(context, step)).ifPresent(why -> {
                 throw new RefusedException(why);
             });
+            RolePin.releasedBy(step).ifPresent(node -> journalAndApply(new OperationEvent.Pinned(node, false)));
         }
         reopenBrokenMoves(recovery.steps().stream()
                 .filter(StepAdvice::isOpen)

@@ -22,6 +22,7 @@ import org.clusterarium.model.topology.NodeId;
 public final class RequiredRights {
     private final StepContext context;
     private final Map<NodeAddress, Need> needed = new LinkedHashMap<>();
+    private final Map<TemporarySetting, NodeReply> settings = new LinkedHashMap<>();
 
     /**
      * What is needed at a node.
@@ -67,6 +68,13 @@ public final class RequiredRights {
         return ServerQuery.send(context.gateway(), context.addressOf(node), questions)
                 .toCompletableFuture()
                 .join();
+    }
+
+    /** Asks a node for a setting, once for all steps. Blocks. */
+    NodeReply ask(TemporarySetting setting) {
+        return settings.computeIfAbsent(
+                setting,
+                first -> ask(setting.node(), List.of(setting.question())).getFirst());
     }
 
     RequiredRights atEach(List<NodeId> nodes, String... commands) {

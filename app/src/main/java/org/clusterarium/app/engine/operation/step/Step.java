@@ -11,7 +11,7 @@ public interface Step {
     /** Makes the step, and sends nothing yet. */
     static Step of(StepContext context, PlanStep planned) {
         return switch (planned) {
-            case PlanStep.MoveSlots step -> new VerifiedMoveStep(context, step);
+            case PlanStep.MoveSlots step -> new DrainingMoveStep(context, step);
             case PlanStep.Failover step when !context.isCluster() -> new PromoteStep(context, step);
             case PlanStep.AwaitAgreement step -> new AgreementStep(context);
             case PlanStep.Failover step -> new FailoverStep(context, step);

@@ -51,6 +51,7 @@ public final class StepContext {
     private final Map<NodeId, MigrateQueue> queues = new TreeMap<>();
     private final Map<List<NodeId>, VerifiedMoveStep.Route> moveRoutes = new HashMap<>();
     private final Map<NodeId, List<CompletableFuture<Void>>> arrivals = new HashMap<>();
+    private final Map<NodeId, DrainingMoveStep.Master> masters = new HashMap<>();
     private volatile Executor inbox = Runnable::run;
     private Optional<OperationState> state = Optional.empty();
 
@@ -148,6 +149,10 @@ public final class StepContext {
 
     VerifiedMoveStep.Route route(SlotMove move) {
         return moveRoutes.computeIfAbsent(List.of(move.source(), move.target()), first -> new VerifiedMoveStep.Route());
+    }
+
+    DrainingMoveStep.Master master(NodeId node) {
+        return masters.computeIfAbsent(node, first -> new DrainingMoveStep.Master(now.slotsOf(node)));
     }
 
     /** The moves to a master that are sending keys now. Each completes when it has ended. */

@@ -19,6 +19,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.OldNames;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.ClusterNodesParser;
@@ -63,6 +64,7 @@ public final class StepIo {
     private final long beganNanos;
 
     private CompletableFuture<Void> wakeUp = new CompletableFuture<>();
+    private CompletableFuture<Void> pumped = new CompletableFuture<>();
     private Optional<Driven> driven = Optional.empty();
     private Optional<Reason> waitReason = Optional.empty();
     private boolean isStopping;
@@ -293,6 +295,14 @@ public final class StepIo {
         await(work.ended());
     }
 
+    /** Returns when the runner has written an event to the journal. */
+    void journal(OperationEvent event) {
+        progress.notes.add(event);
+        pumped = new CompletableFuture<>();
+        context.inbox().execute(() -> {});
+        await(pumped);
+    }
+
     /** Returns a deadline that counts from now. */
     Deadline deadline(Duration timeout) {
         return new Deadline(this, timeout);
@@ -395,6 +405,8 @@ public final class StepIo {
 
     /** Lets the machine of {@link #drive} send, and wakes the step when the machine has finished. */
     void pump() {
+        // the runner journals the notes next, before the step has its turn again
+        pumped.complete(null);
         driven.filter(work -> work.machine().send()).ifPresent(work -> {
             driven = Optional.empty();
             work.ended().complete(null);

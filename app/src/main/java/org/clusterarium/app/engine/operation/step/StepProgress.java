@@ -19,7 +19,7 @@ public final class StepProgress {
     Optional<Reason> awaited = Optional.empty();
     List<Verification> verifications = List.of();
     final List<MoveCheck> checks = new ArrayList<>();
-    final List<OperationEvent.Noted> notes = new ArrayList<>();
+    final List<OperationEvent> notes = new ArrayList<>();
 
     /** Slots that are with their new owner. */
     public int doneSlots() {
@@ -61,9 +61,9 @@ public final class StepProgress {
         return checks.stream().filter(MoveCheck::isWorthRepeating).toList();
     }
 
-    /** Returns what the step has found out about servers since the last call, for the journal. */
-    public List<OperationEvent.Noted> takeNotes() {
-        List<OperationEvent.Noted> taken = List.copyOf(notes);
+    /** Returns what the step has found out about servers, or is about to change there, since the last call, for the journal. */
+    public List<OperationEvent> takeNotes() {
+        List<OperationEvent> taken = List.copyOf(notes);
         notes.clear();
         return taken;
     }

@@ -243,12 +243,15 @@ class ChangeAfterPreflightTest {
     void aRollbackRestoresADrainedMasterThatHasBecomeAReplica(TestServer version) throws IOException {
         try (TestDeployment cluster = TestDeployment.cluster(
                 version, 3, 3, "--cluster-migration-barrier", "9", "--cluster-node-timeout", "5000")) {
+            // a master that hides the option gets no pin
+            cluster.send(0, "ACL", "SETUSER", "default", "-config|get");
             NodeId leaving = new NodeId(cluster.server(0).ask("CLUSTER", "MYID"));
+            NodeId other = new NodeId(cluster.server(1).ask("CLUSTER", "MYID"));
             cluster.send(0, "SET", "b", "kept");
             cluster.send(1, "SET", "c", "kept");
             cluster.send(2, "SET", "a", "kept");
             assertThat(failures(
-                            cluster, removalOf(leaving).andThen(plan -> failingAfterTheSync(plan, leaving)), () -> {}))
+                            cluster, removalOf(leaving).andThen(plan -> failingAfterTheSync(plan, other)), () -> {}))
                     .contains(PlanObstacle.TAKES_IT_NOT);
             Await.until(
                     "the drained master is a replica",

@@ -1,0 +1,140 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.RolePin;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+
+/** A {@link VerifiedMoveStep} that holds a {@link RolePin} if it takes the last slots of its source. A node that hides the option stays unpinned. */
+final class DrainingMoveStep implements Step {
+    /** A receiver tells all nodes of its new slots at once. A node that has not heard of them in this time keeps its pin. */
+    private static final Duration GOSSIP_TIMEOUT = Duration.ofSeconds(10);
+
+    private final StepContext context;
+    private final SlotMove move;
+    private final Step verifiedMove;
+    private final List<NodeId> pinned = new ArrayList<>();
+
+    /** The state shared by all moves of one master. */
+    static final class Master {
+        /** Each completes when a move from this master has ended. */
+        private final List<CompletableFuture<Void>> departures = new ArrayList<>();
+
+        /** Its slots after all moves that have begun. */
+        private SlotSet slots;
+
+        Master(SlotSet slots) {
+            this.slots = slots;
+        }
+    }
+
+    DrainingMoveStep(StepContext context, PlanStep.MoveSlots step) {
+        this.context = context;
+        move = step.move();
+        verifiedMove = new VerifiedMoveStep(context, step);
+    }
+
+    @Override
+    public void needs(RequiredRights rights) {
+        verifiedMove.needs(rights);
+        if (context.plan().drains(move.source(), context.now())) {
+            for (NodeId node : shard()) {
+                if (TemporarySetting.shows(rights.ask(setting(node)), "yes")) {
+                    rights.at(node, "config|set", "cluster|nodes");
+                }
+            }
+        }
+    }
+
+    @Override
+    public void run(StepIo io) {
+        Master source = context.master(move.source());
+        Master target = context.master(move.target());
+        source.slots = source.slots.minus(move.slots());
+        target.slots = target.slots.plus(move.slots());
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        source.departures.add(ended);
+
+        try {
+            if (source.slots.isEmpty()) {
+                shard().forEach(node -> pin(io, node));
+            }
+            verifiedMove.run(io);
+        } finally {
+            ended.complete(null);
+            if (!pinned.isEmpty()) {
+                // a move that began earlier may end later
+                io.awaitAll(List.copyOf(source.departures));
+                releaseAll(io);
+            }
+        }
+    }
+
+    private List<NodeId> shard() {
+        return Stream.concat(Stream.of(move.source()), context.replicasOf(move.source()).stream())
+                .toList();
+    }
+
+    private static TemporarySetting setting(NodeId node) {
+        return new TemporarySetting(node, RolePin.SETTING);
+    }
+
+    private void pin(StepIo io, NodeId node) {
+        if (TemporarySetting.shows(io.ask(node, setting(node).question()), "yes")) {
+            io.journal(new OperationEvent.Pinned(node, true));
+            pinned.add(node);
+            setting(node).set(io, "no");
+        }
+    }
+
+    /** A node follows the receiver at the moment when it learns that the last slot has gone. So its pin must last until then. */
+    private void releaseAll(StepIo io) {
+        boolean isDrained = showsDrained(view(io, move.source())) || showsDrained(view(io, move.target()));
+        Deadline deadline = io.deadline(GOSSIP_TIMEOUT);
+        for (NodeId node : pinned) {
+            NodeReply view = view(io, node);
+            while (isDrained && !showsDrained(view) && !hasEnded(view) && !deadline.isOver()) {
+                io.sleepThroughStop(io.shortPause());
+                view = view(io, node);
+            }
+            if (hasEnded(view) || (isDrained ? showsDrained(view) : view.answered()) && release(io, node)) {
+                io.journal(new OperationEvent.Pinned(node, false));
+            }
+        }
+    }
+
+    /** Returns whether it has worked. A failure must not hide the result of the move; the journal keeps the pin, and the user is told. */
+    private static boolean release(StepIo io, NodeId node) {
+        try {
+            setting(node).set(io, "yes");
+            return true;
+        } catch (RefusedException refused) {
+            return false;
+        }
+    }
+
+    private static NodeReply view(StepIo io, NodeId node) {
+        return io.askWithTimeout(io.questions(node, List.of(ServerQuery.VIEW))).getFirst();
+    }
+
+    private boolean showsDrained(NodeReply view) {
+        return ServerQuery.views(List.of(view)).stream()
+                .anyMatch(seen -> seen.topology().slotsOf(move.source()).isEmpty());
+    }
+
+    /** Whether the process has ended, and the pin with it. */
+    private static boolean hasEnded(NodeReply reply) {
+        return reply instanceof NodeReply.Unreachable silence && silence.kind() == TroubleKind.REFUSED;
+    }
+}
