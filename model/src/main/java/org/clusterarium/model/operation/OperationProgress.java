@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterTopology;
 
@@ -123,5 +124,15 @@ public record OperationProgress(
     /** Keys per second since it was started or resumed; 0 while nothing was moved. */
     public double keysPerSecond() {
         return elapsedMillis == 0 ? 0 : movedKeys * 1_000.0 / elapsedMillis;
+    }
+
+    /** Whether its duration tells how fast slots move. It must be done, without a limit, and without a wait for clients or for a sync. */
+    public boolean showsFullSpeed() {
+        boolean waits = state.operation().plan().steps().stream()
+                .anyMatch(step -> step instanceof PlanStep.AwaitClients || step instanceof PlanStep.AwaitReplica);
+        return state.phase() == OperationState.OperationPhase.DONE
+                && pace.equals(OperationPace.FULL)
+                && !state.wasPaced()
+                && !waits;
     }
 }

@@ -400,7 +400,7 @@ public final class SlotMigration {
         Set<ByteBuffer> atTarget = found.stream().map(ByteBuffer::wrap).collect(Collectors.toSet());
         fail(Reason.of(
                 PlanObstacle.FOREIGN_KEY,
-                PlanObstacle.oneIs(listed.stream()
+                Reason.oneIs(listed.stream()
                         .filter(key -> atTarget.contains(ByteBuffer.wrap(key)))
                         .findFirst())));
     }

@@ -1,8 +1,6 @@
 package org.clusterarium.model.plan;
 
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.text.Placeholders;
 
 /** Message codes of plans and operations: refusals, failures, unfinished work and check results. Each has an English template with placeholders such as {@code {0}}. */
@@ -406,6 +404,8 @@ public enum PlanObstacle {
     RESTARTED_SINCE("{0} has restarted since the plan was made, and may have other data now"),
     STILL_NO_FAILOVER("{0} may still have cluster-replica-no-failover yes. It must be no again after the sync"),
     STILL_PINNED("{0} may still have cluster-allow-replica-migration no. It was yes before this operation"),
+    NOT_PINNED(
+            "{0} did not answer, and may follow the receiver when it returns. A failover during that sync can lose all keys there"),
     UNDONE_IN_PART("the rollback is incomplete: it has left out steps ({0}). They need a new plan"),
     OPENED_SINCE("{0} has opened slots since the plan was made: {1}"),
     CLOSED_SINCE("{0} has closed slots since the plan was made, perhaps by order of another tool: {1}"),
@@ -484,11 +484,6 @@ public enum PlanObstacle {
     /** The English sentence with the facts in their places, ids of nodes in full. */
     public String with(Object... facts) {
         return Placeholders.fill(sentence, Stream.of(facts).map(Reason::words).toList());
-    }
-
-    /** Returns the last argument for messages about keys: an example key if one is known, otherwise an empty text. */
-    public static Object oneIs(Optional<byte[]> key) {
-        return key.<Object>map(name -> Reason.of(ONE_IS, KeyName.of(name))).orElse("");
     }
 
     /** The English template with its placeholders. */

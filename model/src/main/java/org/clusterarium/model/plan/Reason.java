@@ -1,10 +1,12 @@
 package org.clusterarium.model.plan;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.text.KeyName;
 
 /**
  * A message code with arguments, which each view renders in its own language.
@@ -60,5 +62,11 @@ public record Reason(PlanObstacle what, List<Object> facts) {
             return several.stream().map(Reason::words).collect(Collectors.joining(areReasons ? "; " : ", "));
         }
         return String.valueOf(fact);
+    }
+
+    /** Returns the last fact of a reason about keys: an example key if one is known, otherwise an empty text. */
+    public static Object oneIs(Optional<byte[]> key) {
+        return key.<Object>map(name -> of(PlanObstacle.ONE_IS, KeyName.of(name)))
+                .orElse("");
     }
 }

@@ -54,7 +54,8 @@ public final class RemoveNodePlanner {
         if (others.isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_OTHER_NODE);
         }
-        if (!leaving.slots().isEmpty()) {
+        // an empty master may have had slots a moment ago
+        if (isAlive && leaving.isMaster()) {
             plan.add(new PlanStep.AwaitClients(leaving.id()));
         }
         plan.add(new PlanStep.Forget(leaving.id(), others));

@@ -255,6 +255,16 @@ public sealed interface Risk {
     @Rated(Level.MEDIUM)
     record EmptiedUnpinned(NodeId node) implements Risk {}
 
+    /** A replica of a master that loses its last slot does not answer. When it returns, it has the risk of {@link EmptiedUnpinned}. */
+    @WireName("SilentReplicaFollows")
+    @Rated(Level.MEDIUM)
+    record SilentReplicaFollows(NodeId replica) implements Risk {}
+
+    /** A master without a replica gets its first slots, while another has several replicas. With default settings, the cluster moves one to it. */
+    @WireName("SpareMigrates")
+    @Rated(Level.LOW)
+    record SpareMigrates(NodeId master) implements Risk {}
+
     /** These slots are given to a node that does not have their keys; should the old owner come back, they are lost. */
     @WireName("KeysLeftBehind")
     @Rated(Level.HIGH)

@@ -15,7 +15,6 @@ import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.WriteObstacle;
-import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
@@ -65,7 +64,7 @@ final class RiskAssessor {
         RiskAssessor assessor = new RiskAssessor(plan, picture, after);
         assessor.assessPlacement();
         assessor.assessCoverage();
-        assessor.assessEmptied();
+        assessor.risks.addAll(new ReplicaMigrationRisks(picture, after).of(plan));
         assessor.assessMemory();
         assessor.assessHeavySlots();
         assessor.risks.addAll(MaintenanceRisks.risks(plan, picture));
@@ -187,26 +186,6 @@ final class RiskAssessor {
         if (changesRoles && !after.has(Capability.BUS)) {
             risks.add(new Risk.RolesSaved());
         }
-    }
-
-    private void assessEmptied() {
-        plan.moves().stream()
-                .map(SlotMove::source)
-                .distinct()
-                .filter(source -> plan.drains(source, picture.topology())
-                        && after.slotsOf(source).isEmpty())
-                .forEach(source ->
-                        risks.add(canPin(source) ? new Risk.Emptied(source) : new Risk.EmptiedUnpinned(source)));
-    }
-
-    /** Whether a move can set {@code cluster-allow-replica-migration} on a master and its live replicas. */
-    private boolean canPin(NodeId master) {
-        return picture.topology().nodes().stream()
-                .filter(node -> node.isUsable()
-                        && picture.topology().topMaster(node.id()).equals(master))
-                .map(node -> picture.factsOf(node.id()))
-                .allMatch(server -> server.config() == ServerState.ConfigAccess.NOT_FORBIDDEN
-                        && server.has(Ability.OPTIONAL_REPLICA_MIGRATION));
     }
 
     private void assessMemory() {

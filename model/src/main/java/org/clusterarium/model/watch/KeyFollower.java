@@ -142,8 +142,12 @@ public final class KeyFollower {
 
     private static boolean mayHave(ClusterNode node, KeyTrail trail, ClusterTopology topology) {
         ClusterNode master = node.masterId().flatMap(topology::node).orElse(node);
+        // a former owner is left alone, because a removal takes its MOVED replies for those of clients
+        boolean hadKey = Optional.ofNullable(trail.copies().get(node.id()))
+                .flatMap(KeyTrail.Copy::value)
+                .isPresent();
         return !topology.has(Capability.SLOTS)
-                || trail.copies().containsKey(node.id())
+                || hadKey
                 || master.slots().plus(master.markedSlots()).contains(trail.slot());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.model.plan.Clusters.id;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.plan.Clusters;
@@ -18,6 +19,8 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 
 /** Stopped operations that move or remove replica 3. Masters 0, 1 and 2 have the replicas 3, 4 and 5. */
@@ -73,6 +76,18 @@ class ReplicaRecoveryTest {
         assertThat(RecoveryAdvisor.advise(crashed, views(BEFORE, 0, 1, 2, 4, 5)).preparation())
                 .as("a silent node must not hold up the recovery")
                 .isEmpty();
+    }
+
+    @Test
+    void aWaitForASyncSaysNothingOfTheSpeedOfSlots() {
+        Plan slots = plan(
+                PlanKind.RESHARD,
+                new PlanStep.MoveSlots(new Plan.SlotMove(id(0), id(1), SlotSet.of(new SlotRange(7, 7)))));
+
+        assertThat(List.of(after(1, slots, BEFORE), after(3, MOVE.after(slots), BEFORE)))
+                .map(done -> new OperationProgress(done, 1, 1, 0, 900, OptionalLong.empty(), OperationPace.FULL, false)
+                        .showsFullSpeed())
+                .containsExactly(true, false);
     }
 
     @Test

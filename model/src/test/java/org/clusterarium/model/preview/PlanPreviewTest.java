@@ -393,6 +393,24 @@ class PlanPreviewTest {
     }
 
     @Test
+    void aNewOwnerWithoutAReplicaMayGetASpareOne() {
+        for (int replicas = 1; replicas <= 2; replicas++) {
+            ClusterTopology topology = Clusters.fresh(3, 1, replicas);
+            NodeId empty = topology.masters().stream()
+                    .filter(master -> master.slots().isEmpty())
+                    .findFirst()
+                    .orElseThrow()
+                    .id();
+            ClusterPicture picture = ClusterPicture.of(topology);
+            Plan plan = ReshardPlanner.plan(picture, new ReshardRequest.Chosen(empty, SlotSet.of(new SlotRange(7, 7))));
+
+            assertThat(PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks())
+                    .filteredOn(new Risk.SpareMigrates(empty)::equals)
+                    .hasSize(replicas - 1);
+        }
+    }
+
+    @Test
     void aPlanThatWeakensTheClusterSaysSo() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         ClusterPicture picture = ClusterPicture.of(topology);

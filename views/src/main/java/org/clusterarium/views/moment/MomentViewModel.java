@@ -24,8 +24,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.Inspection;
-import org.clusterarium.model.operation.OperationPace;
-import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -233,9 +232,7 @@ public final class MomentViewModel {
                 .get()
                 .map(chosen -> chosen.operations()
                         .flatMap(Operations::current)
-                        .filter(last -> last.state().phase() == OperationPhase.DONE
-                                && last.pace().equals(OperationPace.FULL)
-                                && !last.state().wasPaced())
+                        .filter(OperationProgress::showsFullSpeed)
                         .map(last -> MoveRates.of(chosen.kind())
                                 .after(last.doneSlots(), last.movedKeys(), last.elapsedMillis()))
                         .orElse(MoveRates.of(chosen.kind())))

@@ -224,9 +224,11 @@ public final class PlanWords {
             case Risk.WritesStop(var master, var wanted, var passes) -> new Object[] {names.apply(master), wanted};
             case Risk.Setting(var effect, var option, var nodes) -> of(option, nodes);
             case Risk.Uncovered(var slots) -> of(slots);
-            case Risk.FewMasters(var masters) -> of(masters);
+            case Risk.FewMasters(var masters) -> new Object[] {masters};
             case Risk.Emptied(var node) -> of(node);
             case Risk.EmptiedUnpinned(var node) -> of(node);
+            case Risk.SilentReplicaFollows(var replica) -> of(replica);
+            case Risk.SpareMigrates(var master) -> of(master);
             case Risk.KeysLeftBehind(var node, var slots) -> of(node, slots);
             case Risk.SlotsInherited(var node, var slots, var failed) -> of(node, slots, failed);
             case Risk.KeysInTheWay(var target, var slots) -> of(target, slots);

@@ -14,6 +14,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelPlanner;
+import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,14 +57,22 @@ public abstract class SentinelCommand extends OperationCommand {
 
     @Override
     protected final PreviewedPlan plan(Surveyed cluster) {
-        return cluster.with(steps(cluster), silentSentinels(cluster));
+        Plan plan = steps(cluster);
+        // the other Sentinels tell it of a new master, but of no other change
+        boolean isFailover = plan.steps().stream().anyMatch(SentinelStep.FailOver.class::isInstance);
+        return cluster.with(
+                plan,
+                silentSentinels(
+                        cluster,
+                        isFailover
+                                ? "; the others tell it of the new master when it is back"
+                                : " and is not changed; repeat this when it is back"));
     }
 
-    private static List<String> silentSentinels(Surveyed cluster) {
+    private static List<String> silentSentinels(Surveyed cluster, String consequence) {
         return cluster.picture().watching().reports().all().stream()
                 .filter(sentinel -> !sentinel.answers())
-                .map(sentinel -> "Sentinel " + sentinel.address().hostAndPort()
-                        + " does not answer and is not changed; repeat this when it is back")
+                .map(sentinel -> "Sentinel " + sentinel.address().hostAndPort() + " does not answer" + consequence)
                 .toList();
     }
 

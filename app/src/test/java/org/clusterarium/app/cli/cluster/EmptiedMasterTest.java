@@ -10,6 +10,7 @@ import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -53,7 +54,7 @@ class EmptiedMasterTest {
 
             succeed(commands, "reshard", seed, "--slot-ranges", "10922-16383", "--to", seed, "--yes");
 
-            assertThat(commands.out()).contains("[OK]", "its shard has cluster-allow-replica-migration no");
+            assertThat(commands.out()).contains("[OK]", "its shard have cluster-allow-replica-migration no");
             assertThat(cluster.server(2).ask("CLUSTER", "NODES")).contains("myself,master");
             assertThat(cluster.server(5).ask("CLUSTER", "NODES"))
                     .contains("myself,slave " + cluster.server(2).ask("CLUSTER", "MYID"));
@@ -64,6 +65,23 @@ class EmptiedMasterTest {
 
             assertThat(List.of(migration(cluster, 1), migration(cluster, 4))).containsExactly("yes", "no");
             assertThat(cluster.server(0).ask("GET", "a")).isEqualTo("kept");
+        }
+    }
+
+    @Test
+    void aSilentReplicaIsNamedBeforeAndAfterTheMove() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(2, 1)) {
+            String target = cluster.addresses().get(1).hostAndPort();
+            cluster.server(2).kill();
+
+            succeed(commands, "reshard", target, "--slot-ranges", "0-8191", "--to", target, "--yes");
+
+            assertThat(commands.out())
+                    .containsPattern("WARNING.* may follow the receiver")
+                    .containsPattern("Not verified: .* may follow the receiver")
+                    .contains("Only one master with slots remains")
+                    .doesNotContain("[OK]");
         }
     }
 

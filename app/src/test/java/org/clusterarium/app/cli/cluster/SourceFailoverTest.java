@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
@@ -11,6 +12,7 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +69,46 @@ class SourceFailoverTest {
                         .as("the owner has " + key)
                         .hasSize(1);
             }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aSourceThatHangsIsNamedAndItsSuccessorEndsTheMove() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1)) {
+            IntStream.range(0, 300).forEach(key -> cluster.send(0, "SET", key + TAG, "value"));
+            Await.until(
+                    "the replica has all keys", () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(300)));
+            CompletableFuture<Void> hang = CompletableFuture.runAsync(
+                    () -> {
+                        Await.until(
+                                "keys arrive",
+                                () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Int keys && keys.value() > 10);
+                        cluster.server(0).pause();
+                    },
+                    Thread::startVirtualThread);
+            String target = cluster.addresses().get(1).hostAndPort();
+
+            int exit = commands.execute(
+                    "cluster",
+                    "reshard",
+                    target,
+                    "--slot-ranges",
+                    "0",
+                    "--to",
+                    target,
+                    "--throttle",
+                    "50",
+                    "--timeout",
+                    "3000",
+                    "--yes");
+
+            hang.join();
+            cluster.server(0).kill();
+            assertThat(exit).as(commands.said()).isZero();
+            assertThat(commands.said()).containsPattern("Waiting: node .* does not answer: no answer in time");
+            assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(300));
         }
     }
 }

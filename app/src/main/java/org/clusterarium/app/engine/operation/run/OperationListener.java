@@ -39,10 +39,12 @@ public interface OperationListener {
 
         /** Returns this progress plus what earlier attempts have moved. */
         Progress after(Progress earlier) {
+            // a failed attempt may have moved more slots than it has counted
+            int moved = Math.max(earlier.slots(), foundSlots - earlier.foundSlots());
             return new Progress(
                     state,
-                    slots + earlier.slots(),
-                    foundSlots - earlier.slots(),
+                    slots + moved,
+                    foundSlots - moved,
                     allSlots,
                     slotsByStep,
                     new Keys(

@@ -367,7 +367,7 @@ public final class OperationRun implements AutoCloseable {
                 runner = null;
             }
             return state.phase() == OperationPhase.FAILED
-                    ? resumeAfterFailover(steps.now(), steps.capabilities())
+                    ? resumeAfterFailover(steps.withFailedSources(), steps.capabilities())
                     : state;
         };
     }

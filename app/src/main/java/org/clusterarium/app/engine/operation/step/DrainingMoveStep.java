@@ -10,9 +10,13 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.RolePin;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -25,6 +29,7 @@ final class DrainingMoveStep implements Step {
     private final SlotMove move;
     private final Step verifiedMove;
     private final List<NodeId> pinned = new ArrayList<>();
+    private final List<NodeId> silent = new ArrayList<>();
 
     /** The state shared by all moves of one master. */
     static final class Master {
@@ -68,9 +73,10 @@ final class DrainingMoveStep implements Step {
 
         try {
             if (source.slots.isEmpty()) {
-                shard().forEach(node -> pin(io, node));
+                pinAll(io);
             }
             verifiedMove.run(io);
+            warnOfSilentReplicas(io.progress());
         } finally {
             ended.complete(null);
             if (!pinned.isEmpty()) {
@@ -90,8 +96,28 @@ final class DrainingMoveStep implements Step {
         return new TemporarySetting(node, RolePin.SETTING);
     }
 
+    private void pinAll(StepIo io) {
+        shard().forEach(node -> pin(io, node));
+        context.now().replicasOf(move.source()).stream()
+                .filter(replica -> !replica.isUsable())
+                .map(ClusterNode::id)
+                .forEach(silent::add);
+    }
+
+    private void warnOfSilentReplicas(StepProgress progress) {
+        Stream<Verification> doubts =
+                silent.stream().map(node -> Verification.unverified(PlanObstacle.NOT_PINNED, node));
+        progress.verifications =
+                Stream.concat(progress.verifications.stream(), doubts).toList();
+    }
+
     private void pin(StepIo io, NodeId node) {
-        if (TemporarySetting.shows(io.ask(node, setting(node).question()), "yes")) {
+        NodeReply reply = io.ask(node, setting(node).question());
+        if (!reply.answered() && node.equals(move.source())) {
+            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(reply));
+        } else if (!reply.answered()) {
+            silent.add(node);
+        } else if (TemporarySetting.shows(reply, "yes")) {
             io.journal(new OperationEvent.Pinned(node, true));
             pinned.add(node);
             setting(node).set(io, "no");

@@ -250,7 +250,7 @@ final class MigrateSlotsStep implements Step {
                     target().hostAndPort(),
                     found.values().stream().mapToLong(Long::longValue).sum(),
                     SlotSet.ofSlots(found.keySet()).toString(),
-                    PlanObstacle.oneIs(counter(io)
+                    Reason.oneIs(counter(io)
                             .anyKey(target(), found.keySet().iterator().next())));
         }
     }

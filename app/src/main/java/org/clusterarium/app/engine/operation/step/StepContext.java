@@ -37,6 +37,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
 /** The state and services that the steps of an operation share until it stops. The preflight checks use it too. Not thread-safe. */
@@ -57,6 +58,9 @@ public final class StepContext {
 
     /** Masters that only need to be notified of new owners, and timed out once. They learn by gossip, and are not waited for again. */
     final Set<NodeId> silent = new TreeSet<>();
+
+    /** Sources that have timed out, and that the cluster has declared failed. They are not waited for again. */
+    final Set<NodeId> failedSources = new TreeSet<>();
 
     /** Replicas that did not catch up in time for a check. They are not waited for again. Any thread. */
     final Set<NodeId> behind = ConcurrentHashMap.newKeySet();
@@ -114,6 +118,13 @@ public final class StepContext {
 
     public ClusterTopology now() {
         return now;
+    }
+
+    /** {@link #now}, with the flag FAIL on the sources that hang by now. */
+    public ClusterTopology withFailedSources() {
+        return now.with(now.nodes().stream()
+                .map(node -> failedSources.contains(node.id()) ? node.with(NodeFlag.FAIL, true) : node)
+                .toList());
     }
 
     public ServerCapabilities capabilities() {

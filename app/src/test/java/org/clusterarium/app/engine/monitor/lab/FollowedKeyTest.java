@@ -226,6 +226,31 @@ class FollowedKeyTest {
     }
 
     @Test
+    void aFormerOwnerIsNoLongerAskedForTheKey() {
+        play("redis-cli -h {1.ip} -p {1.port} set hello 3\nwait 1");
+        play("""
+redis-cli -h {3.ip} -p {3.port} cluster setslot 866 importing {1.id}
+redis-cli -h {1.ip} -p {1.port} migrate {3.ip} {3.port} hello 0 5000
+redis-cli -h {3.ip} -p {3.port} cluster setslot 866 node {3.id}
+wait 3
+""");
+        assertThat(tags()).containsEntry("B", "hello = 3");
+        String before = errorsOfFirstNode();
+
+        watch(5);
+
+        assertThat(errorsOfFirstNode()).isEqualTo(before);
+    }
+
+    private String errorsOfFirstNode() {
+        var reply = lab.gateway()
+                .send(lab.nodes().getFirst().address(), NodeCommand.of("INFO", "errorstats"))
+                .toCompletableFuture();
+        lab.runFor(SECOND);
+        return reply.resultNow().text().orElseThrow();
+    }
+
+    @Test
     void aCommandWithoutAnAnswerIsNotCalledAcknowledged() {
         NodeCommand write = NodeCommand.of("SET", "hello", "4");
         lab.follower().orElseThrow().note(lab.nodes().getFirst().address(), write, new CompletableFuture<>());

@@ -41,6 +41,15 @@ class RunProgressTest {
     }
 
     @Test
+    void slotsThatAFailedAttemptHasMovedUnseenAreCounted() {
+        attempt(4, 1, 100);
+        progress.carryOver();
+        attempt(3, 7, 50);
+        assertThat(told.getLast().slots()).isEqualTo(9);
+        assertThat(told.getLast().foundSlots()).isEqualTo(1);
+    }
+
+    @Test
     void aLegThatAPersonAskedForIsReportedByItself() {
         attempt(4, 0, 100);
         progress.carryOver();

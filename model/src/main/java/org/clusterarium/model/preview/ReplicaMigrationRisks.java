@@ -1,0 +1,60 @@
+package org.clusterarium.model.preview;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.parse.Ability;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+
+/** The roles that a cluster changes by itself when a master loses its last slot, or gets its first. */
+record ReplicaMigrationRisks(ClusterPicture picture, ClusterTopology after) {
+    List<Risk> of(Plan plan) {
+        Stream<Risk> drained = plan.moves().stream()
+                .map(SlotMove::source)
+                .distinct()
+                .filter(source -> plan.drains(source, picture.topology())
+                        && after.slotsOf(source).isEmpty())
+                .flatMap(this::ofDrained);
+        Stream<Risk> filled = plan.moves().stream()
+                .map(SlotMove::target)
+                .distinct()
+                .filter(this::attractsSpareReplica)
+                .map(Risk.SpareMigrates::new);
+        return Stream.concat(drained, filled).toList();
+    }
+
+    private Stream<Risk> ofDrained(NodeId master) {
+        boolean isPinned =
+                canPin(master) && liveReplicas(master, picture.topology()).allMatch(this::canPin);
+        Stream<Risk> silent = picture.topology().replicasOf(master).stream()
+                .filter(replica -> !replica.isUsable())
+                .map(replica -> new Risk.SilentReplicaFollows(replica.id()));
+        return Stream.concat(Stream.of(isPinned ? new Risk.Emptied(master) : new Risk.EmptiedUnpinned(master)), silent);
+    }
+
+    /** Whether a move can set {@code cluster-allow-replica-migration} on a node. */
+    private boolean canPin(NodeId node) {
+        ServerState server = picture.factsOf(node);
+        return server.config() == ServerState.ConfigAccess.NOT_FORBIDDEN
+                && server.has(Ability.OPTIONAL_REPLICA_MIGRATION);
+    }
+
+    /** A master becomes a target of replica migration with its first slot ({@code cluster.c}, clusterNodeSetSlotBit). */
+    private boolean attractsSpareReplica(NodeId master) {
+        return picture.topology().slotsOf(master).isEmpty()
+                && liveReplicas(master, after).findAny().isEmpty()
+                && after.masters().stream()
+                        .anyMatch(other -> liveReplicas(other.id(), after).count() > 1);
+    }
+
+    private static Stream<NodeId> liveReplicas(NodeId master, ClusterTopology topology) {
+        return topology.replicasOf(master).stream()
+                .filter(ClusterNode::isUsable)
+                .map(ClusterNode::id);
+    }
+}
