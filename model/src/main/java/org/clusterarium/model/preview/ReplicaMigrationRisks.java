@@ -19,7 +19,9 @@ record ReplicaMigrationRisks(ClusterPicture picture, ClusterTopology after) {
                 .distinct()
                 .filter(source -> plan.drains(source, picture.topology())
                         && after.slotsOf(source).isEmpty())
-                .flatMap(this::ofDrained);
+                .flatMap(source -> looksLikeFailover(source, plan)
+                        ? Stream.of(new Risk.OnlySlotLeaves(source))
+                        : ofDrained(source));
         Stream<Risk> filled = plan.moves().stream()
                 .map(SlotMove::target)
                 .distinct()
@@ -35,6 +37,15 @@ record ReplicaMigrationRisks(ClusterPicture picture, ClusterTopology after) {
                 .filter(replica -> !replica.isUsable())
                 .map(replica -> new Risk.SilentReplicaFollows(replica.id()));
         return Stream.concat(Stream.of(isPinned ? new Risk.Emptied(master) : new Risk.EmptiedUnpinned(master)), silent);
+    }
+
+    /** Redis takes it for a failover if an empty master claims all slots of a shard at once: findings/drained-shard-follows-a-new-master-despite-the-setting.sh. */
+    private boolean looksLikeFailover(NodeId master, Plan plan) {
+        ClusterTopology before = picture.topology();
+        return before.slotsOf(master).size() == 1
+                && plan.moves().stream()
+                        .anyMatch(move -> move.source().equals(master)
+                                && before.slotsOf(move.target()).isEmpty());
     }
 
     /** Whether a move can set {@code cluster-allow-replica-migration} on a node. */

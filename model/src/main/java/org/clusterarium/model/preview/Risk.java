@@ -255,6 +255,11 @@ public sealed interface Risk {
     @Rated(Level.MEDIUM)
     record EmptiedUnpinned(NodeId node) implements Risk {}
 
+    /** A master gives its only slot to an empty master. On Redis, its shard has the risk of {@link EmptiedUnpinned} with any settings. */
+    @WireName("OnlySlotLeaves")
+    @Rated(Level.MEDIUM)
+    record OnlySlotLeaves(NodeId node) implements Risk {}
+
     /** A replica of a master that loses its last slot does not answer. When it returns, it has the risk of {@link EmptiedUnpinned}. */
     @WireName("SilentReplicaFollows")
     @Rated(Level.MEDIUM)

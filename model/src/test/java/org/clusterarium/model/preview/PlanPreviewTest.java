@@ -32,6 +32,7 @@ import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.RebalancePlanner;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.plan.RemoveNodePlanner;
@@ -408,6 +409,21 @@ class PlanPreviewTest {
                     .filteredOn(new Risk.SpareMigrates(empty)::equals)
                     .hasSize(replicas - 1);
         }
+    }
+
+    @Test
+    void noSettingProtectsAShardWhoseOnlySlotGoesToAnEmptyMaster() {
+        SlotSet slot = SlotSet.of(new SlotRange(7, 7));
+        ClusterTopology fresh = Clusters.fresh(3, 2, 0);
+        ClusterPicture picture = ClusterPicture.of(Projection.after(
+                fresh, ReshardPlanner.plan(ClusterPicture.of(fresh), new ReshardRequest.Chosen(id(3), slot))));
+
+        assertThat(List.of(id(4), id(0)))
+                .map(target -> ReshardPlanner.plan(picture, new ReshardRequest.Chosen(target, slot)))
+                .map(plan -> PlanPreview.of(plan, picture, MoveRates.DEFAULT)
+                        .risks()
+                        .contains(new Risk.OnlySlotLeaves(id(3))))
+                .containsExactly(true, false);
     }
 
     @Test

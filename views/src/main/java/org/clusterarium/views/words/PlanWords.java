@@ -227,6 +227,7 @@ public final class PlanWords {
             case Risk.FewMasters(var masters) -> new Object[] {masters};
             case Risk.Emptied(var node) -> of(node);
             case Risk.EmptiedUnpinned(var node) -> of(node);
+            case Risk.OnlySlotLeaves(var node) -> of(node);
             case Risk.SilentReplicaFollows(var replica) -> of(replica);
             case Risk.SpareMigrates(var master) -> of(master);
             case Risk.KeysLeftBehind(var node, var slots) -> of(node, slots);
