@@ -11,6 +11,7 @@ import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.check.StatusLight.Answer;
 import org.clusterarium.model.check.StatusLight.Question;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
@@ -120,8 +121,15 @@ public enum Condition {
                             !Objects.requireNonNull(now.nodes().get(node.id())).masterLinkUp());
         }
 
+        /** An event can be newer than the snapshot, in which all Sentinels then still agree on the old master. */
         boolean haveSwitched() {
-            return published("+switch-master") && Completeness.isAgreed(now);
+            return Completeness.isAgreed(now)
+                    && happened(event -> event instanceof TraceEvent.SentinelPublished it
+                            && it.event().equals("+switch-master")
+                            && ParsedSentinelEvent.of(it.event(), it.text())
+                                    .subject()
+                                    .filter(now.sentinels().namedMasters()::contains)
+                                    .isPresent());
         }
 
         boolean says(Question question, Answer answer) {

@@ -63,7 +63,7 @@ final class AbsenceCauses {
                 case GIVES_UP -> Claim.of(isDiskFull(exit) ? Kind.DISK_FULL : Kind.GAVE_UP, server);
                 default -> Claim.of(Kind.CRASHED, server);
             };
-        } else if (!entries.hasLineBefore(server, absence.startMicros())) {
+        } else if (!hasLogOfEndedProcess()) {
             return Claim.of(Kind.NOT_RUNNING, server);
         }
         // do not report a kill if the log goes on: a firewall can refuse connections to a running server
@@ -71,6 +71,14 @@ final class AbsenceCauses {
                 && absence.refusal != null
                 && entries.hasLineAfter(server, absence.refusal.micros() + SECOND);
         return Claim.of(keepsLogging ? Kind.UNKNOWN : Kind.KILLED, server);
+    }
+
+    /** A Sentinel logs +reboot late. If that is the first sign, the lines shortly before it may be those of the new process. */
+    private boolean hasLogOfEndedProcess() {
+        Entry refusal = absence.refusal;
+        boolean isLate =
+                refusal != null && refusal.remark().isEvent("+reboot") && refusal.micros() == absence.startMicros();
+        return entries.hasLineBefore(server, absence.startMicros() - (isLate ? AbsenceFinder.LATE_NEWS_MICROS : 0));
     }
 
     private String signal() {

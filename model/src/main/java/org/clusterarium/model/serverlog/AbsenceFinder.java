@@ -16,7 +16,7 @@ final class AbsenceFinder {
     static final long ECHO_MICROS = 3 * Entries.SECOND;
 
     /** How late a line about an event can come. A node that hung reads old FAIL messages, and a Sentinel notices a restart only with its next INFO. */
-    private static final long LATE_NEWS_MICROS = 60 * Entries.SECOND;
+    static final long LATE_NEWS_MICROS = 60 * Entries.SECOND;
 
     private final Entries entries;
     private final Identities identities;

@@ -15,6 +15,7 @@ import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.Sentinels;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
@@ -176,6 +177,18 @@ class ExperimentTest {
     private static DeploymentSnapshot at(long micros) {
         return new DeploymentSnapshot(
                 micros, NOTHING.topology(), List.of(), java.util.Map.of(), NOTHING.health(), NOTHING.probe());
+    }
+
+    @Test
+    void sentinelsThatStillAgreeOnTheOldMasterHaveNotSwitched() {
+        RecordedTimeline timeline = new RecordedTimeline();
+        timeline.append(at(1_000_000).with(new Sentinels(3).reports()));
+        timeline.append(new TraceEvent.SentinelPublished(
+                1_500_000, Sentinels.id(3), "+switch-master", "mymaster 10.0.0.1 6379 10.0.0.2 6379"));
+        assertThat(Condition.SWITCHED.holds(timeline, 0, 1_600_000)).isFalse();
+
+        timeline.append(at(2_000_000).with(new Sentinels(3).switched(1, 2, 3).reports()));
+        assertThat(Condition.SWITCHED.holds(timeline, 0, 2_000_000)).isTrue();
     }
 
     @Test

@@ -223,6 +223,17 @@ class LogIncidentsTest {
     }
 
     @Test
+    void aLogThatMayBeginAfterTheRestartProvesNoKill() {
+        LogReport report = read(
+                List.of(START.substring(START.indexOf("0 M * Running")), "3 X * +reboot master shop 10.0.0.1 7000"));
+
+        assertThat(outcomes(report)
+                        .flatMap(outcome -> outcome.causes().stream())
+                        .map(Claim::kind))
+                .containsExactly(Claim.Kind.NOT_RUNNING);
+    }
+
+    @Test
     void aMasterThatGotReplicaofHasNotHung() {
         LogReport report = read(List.of(
                 "0 M * Running mode=standalone, port=6379.\n0 M * Ready to accept connections\n"
