@@ -36,6 +36,9 @@ final class IdentityLinks {
     /** The logs by the replication ids that their servers had as masters. */
     private final Map<String, LoggedServer> replicationIds = new HashMap<>();
 
+    /** The replicas that each server has synced. They pass its replication id on to their own replicas. */
+    private final Map<LoggedServer, Set<NodeAddress>> syncedReplicas = new HashMap<>();
+
     private final Map<Long, Set<String>> candidatesByEpoch = new HashMap<>();
     private final Map<LoggedServer, Set<NodeAddress>> mentionedAddresses = new HashMap<>();
     /** For each replica, the masters that it has connected to, by time. */
@@ -91,6 +94,9 @@ final class IdentityLinks {
                     replicationIds.put(remark.subject(), server);
                 }
             }
+            case COPY_SENT ->
+                Identities.address(remark.subject())
+                        .ifPresent(syncedReplicas.computeIfAbsent(server, none -> new HashSet<>())::add);
             case VOTED ->
                 candidatesByEpoch
                         .computeIfAbsent(remark.number(), none -> new HashSet<>())
@@ -199,7 +205,9 @@ final class IdentityLinks {
             return;
         }
         LoggedServer owner = replicationIds.get(sync.subject());
-        if (owner != null && owner != replica) {
+        if (owner != null
+                && owner != replica
+                && !syncedReplicas.getOrDefault(owner, Set.of()).contains(master)) {
             linkTo(owner, master);
         }
         // a request that is close to two syncs with different masters may belong to either

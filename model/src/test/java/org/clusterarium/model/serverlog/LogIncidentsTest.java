@@ -234,6 +234,20 @@ class LogIncidentsTest {
     }
 
     @Test
+    void theTopOfAChainIsNotTakenForItsMiddle() {
+        String top =
+                "1 M * Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '%s', my replication IDs are '%s' and '%s')\n"
+                                .formatted(B, A, C)
+                        + "1 M * Synchronization with replica 10.0.0.2:7000 succeeded\n" + SHUTDOWN;
+        String end = "2 S * Connecting to MASTER 10.0.0.2:7000\n2 S * Full resync from master: " + A + ":0";
+
+        assertThat(outcomes(read(List.of(top, end)))
+                        .map(outcome -> outcome.result().server()))
+                .isNotEmpty()
+                .doesNotContain("10.0.0.2:7000");
+    }
+
+    @Test
     void aMasterThatGotReplicaofHasNotHung() {
         LogReport report = read(List.of(
                 "0 M * Running mode=standalone, port=6379.\n0 M * Ready to accept connections\n"
