@@ -23,7 +23,7 @@ public final class RolePin {
     private RolePin() {}
 
     /** The nodes that an operation may have pinned, and has not released. */
-    static List<NodeId> remaining(OperationState state) {
+    private static List<NodeId> remaining(OperationState state) {
         Map<NodeId, Boolean> latest = new TreeMap<>();
         state.eventsOf(OperationEvent.Pinned.class).forEach(event -> latest.put(event.node(), event.isPinned()));
         return latest.entrySet().stream()

@@ -134,7 +134,8 @@ final class DrainingMoveStep implements Step {
                 io.sleepThroughStop(io.shortPause());
                 view = view(io, node);
             }
-            if (hasEnded(view) || (isDrained ? showsDrained(view) : view.answered()) && release(io, node)) {
+            boolean isSafe = isDrained ? showsDrained(view) : view.answered();
+            if (hasEnded(view) || isSafe && release(io, node)) {
                 io.journal(new OperationEvent.Pinned(node, false));
             }
         }

@@ -117,7 +117,7 @@ final class PipelineDriver implements StepIo.Machine {
     private void sendNow(NodeId node, List<Request> requests) {
         List<NodeCommand> commands =
                 ClusterGateway.flat(requests.stream().map(Request::commands).toList());
-        // skip another master that has timed out before: it learns the new owner by gossip
+        // skip a failed source, and another master that has timed out before: that one learns the new owner by gossip
         boolean isSkipped =
                 isNeitherSourceNorTarget(node) && context.silent.contains(node) || context.failedSources.contains(node);
         CompletionStage<List<NodeReply>> sent = isSkipped
@@ -140,15 +140,19 @@ final class PipelineDriver implements StepIo.Machine {
             context.queue(move.source()).onReply(move.target(), reply);
         }
         if (request.node().equals(move.source())) {
-            if (reply.isOk()) {
-                progress.awaited = Optional.empty();
-            } else if (!reply.answered() && MigrateCommand.isTimeout(reply)) {
-                progress.awaited =
-                        Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, move.source(), Reason.fromReply(reply)));
-                askAboutSource();
-            }
+            watchSource(reply);
         }
         pipeline.answered(request, reply);
+    }
+
+    private void watchSource(NodeReply reply) {
+        if (reply.isOk()) {
+            progress.awaited = Optional.empty();
+        } else if (!reply.answered() && MigrateCommand.isTimeout(reply)) {
+            progress.awaited =
+                    Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, move.source(), Reason.fromReply(reply)));
+            askAboutSource();
+        }
     }
 
     /** A target may serve no key while it imports from a failed master. So the move must end soon, and go on with the successor. */

@@ -295,7 +295,7 @@ public final class StepIo {
         await(work.ended());
     }
 
-    /** Returns when the runner has written an event to the journal. */
+    /** Returns when the runner has tried to journal an event. If the journal is unwritable, the runner asks the step to stop. */
     void journal(OperationEvent event) {
         progress.notes.add(event);
         pumped = new CompletableFuture<>();
