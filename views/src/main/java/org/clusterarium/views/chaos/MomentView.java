@@ -9,6 +9,7 @@ import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.text.Text;
+import javafx.scene.text.TextBoundsType;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -130,6 +131,8 @@ public final class MomentView extends Label {
         }
         Text measured = new Text(text);
         measured.setFont(getFont());
+        // as in a label, whose lines are higher than those of a plain text
+        measured.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);
         measured.setWrappingWidth(width);
         return measured.getLayoutBounds().getHeight() <= getHeight() - snappedTopInset() - snappedBottomInset() + 1;
     }
