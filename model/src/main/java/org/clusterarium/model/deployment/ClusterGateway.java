@@ -91,6 +91,9 @@ public interface ClusterGateway extends AutoCloseable {
     /** Closes the connection to a node, so that the next command opens another one and logs in again. Does nothing if the gateway has no connections. */
     default void reconnect(NodeAddress node) {}
 
+    /** Makes the commands of an operation that wait for this node end now, with {@link NodeReply.Unreachable}. The node may still execute them. */
+    default void abort(NodeAddress node) {}
+
     /**
      * Sends blocking commands such as MIGRATE group by group, so that the node serves other clients in between. Otherwise like {@link #sendAll}.
      * Only enough groups are in flight to keep the node busy despite the latency. After an error or a missing reply, the rest is not sent.

@@ -406,6 +406,8 @@ public enum PlanObstacle {
     STILL_PINNED("{0} may still have cluster-allow-replica-migration no. It was yes before this operation"),
     NOT_PINNED(
             "{0} did not answer, and may follow the receiver when it returns. A failover during that sync can lose all keys there"),
+    FOLLOWS_RECEIVER("{0} now follows the receiver. Until its sync ends, a failover can lose all keys there"),
+    REPLICA_NOT_MOVED("{0} was down, and did not become a replica of {1}"),
     UNDONE_IN_PART("the rollback is incomplete: it has left out steps ({0}). They need a new plan"),
     OPENED_SINCE("{0} has opened slots since the plan was made: {1}"),
     CLOSED_SINCE("{0} has closed slots since the plan was made, perhaps by order of another tool: {1}"),

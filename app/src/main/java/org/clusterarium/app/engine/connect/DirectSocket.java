@@ -340,6 +340,13 @@ public final class DirectSocket implements KeyWriter {
             }
         }
 
+        /** Makes the current or next use of the connection fail. Unlike {@link #disconnect}, it cannot replace a connection unnoticed, which would lose a WATCH. */
+        synchronized void abort() {
+            if (socket != null) {
+                socket.close();
+            }
+        }
+
         /** Closes the current connection. A thread that waits on it gets an error. */
         synchronized void disconnect() {
             DirectSocket known = socket;

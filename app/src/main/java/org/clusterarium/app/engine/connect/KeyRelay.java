@@ -53,6 +53,12 @@ final class KeyRelay implements AutoCloseable {
                 .toList();
     }
 
+    /** Ends the wait for the source. */
+    void abort() {
+        first.abort();
+        second.abort();
+    }
+
     @Override
     public void close() {
         first.close();

@@ -124,6 +124,11 @@ final class MigratePipeline implements AutoCloseable {
         groupNanos = Math.max(MIN_GROUP_NANOS, Math.min(nanosPerGroup, window * nanosPerGroup - roundTripNanos));
     }
 
+    /** Ends the wait for the commands in flight. */
+    void abort() {
+        connector.abort();
+    }
+
     /** Closes the connection. Commands in flight get a reply that marks them as lost. */
     @Override
     public void close() {

@@ -280,6 +280,11 @@ final class RelayWorker implements AutoCloseable {
         return socket.replies(commands.size());
     }
 
+    /** Ends the wait for the source. */
+    void abort() {
+        source.abort();
+    }
+
     @Override
     public void close() {
         source.close();

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -53,7 +52,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     private final GatewayOptions options;
     private final SocketTransport direct;
     private final Transport polling;
-    private final AtomicLong exchanges = new AtomicLong();
+    private final ExchangeLog exchanges;
     private final SecretLabels labels = new SecretLabels();
     private final CommandCount commandCount = new CommandCount();
     private final ClusterGateway defaultView;
@@ -76,6 +75,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         this.options = given.withSecrets(logins);
         this.mode = options.mode();
         this.routes = options.routes();
+        this.exchanges = new ExchangeLog(options, this::mode);
         this.direct = new SocketTransport(options);
         this.typedCommandTimeout = isCommandLine ? options.limits().commandTimeout() : MAX_TIMEOUT;
         this.polling = isCommandLine ? direct : new LettuceTransport(options);
@@ -170,7 +170,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         if (closed || !CommandPolicy.permits(mode, command)) {
             throw new CommandRefusedException(command, mode);
         }
-        options.listener().sendingAll(List.of(Exchange.poll(exchanges.incrementAndGet(), mode, server, command)));
+        options.listener().sendingAll(List.of(Exchange.poll(exchanges.nextNumber(), mode, server, command)));
         return Optional.of(Subscription.begin(options, server, command, onMessage));
     }
 
@@ -217,7 +217,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     @Override
     public long downloadOnRequest(NodeAddress node, OutputStream sink) throws IOException {
         NodeAddress reachableTarget = routes.reachable(node);
-        return runLogged(reachableTarget, SYNC, size -> NodeReply.Text.OK, () -> {
+        return exchanges.run(reachableTarget, SYNC, size -> NodeReply.Text.OK, () -> {
             try (DirectSocket socket = DirectSocket.open(options, reachableTarget)) {
                 return new RdbDownload(socket, reachableTarget).downloadTo(sink, RdbDownload.LARGE_BYTES);
             }
@@ -229,7 +229,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         requireOperating(CommandFeed.MONITOR);
         NodeAddress reachableTarget = routes.reachable(node);
         try {
-            return runLogged(
+            return exchanges.run(
                     reachableTarget,
                     CommandFeed.MONITOR,
                     reply -> reply,
@@ -246,7 +246,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
             throw new CommandRefusedException(SlotRelay.COPY, mode);
         }
         NodeAddress reachableTarget = routes.reachable(node);
-        return runLogged(reachableTarget, SlotRelay.COPY, socket -> NodeReply.Text.OK, () -> {
+        return exchanges.run(reachableTarget, SlotRelay.COPY, socket -> NodeReply.Text.OK, () -> {
             DirectSocket socket = DirectSocket.open(options, reachableTarget);
             socket.timeout(Math.max(options.limits().commandTimeout().toMillis(), WRITE_TIMEOUT_MILLIS));
             return socket;
@@ -271,33 +271,12 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
      * @throws IllegalStateException if the audit log cannot be written
      */
     public List<Exchange> log(NodeAddress server, NodeCommand command) {
-        List<Exchange> exchange = List.of(new Exchange(
-                exchanges.incrementAndGet(), mode, server, command, false, !CommandPolicy.changesNothing(command)));
-        options.listener().sendingAll(exchange);
-        return exchange;
+        return exchanges.sending(server, command);
     }
 
     private void requireOperating(NodeCommand command) {
         if (mode == ConnectionMode.OBSERVE) {
             throw new CommandRefusedException(command, ConnectionMode.OBSERVE);
-        }
-    }
-
-    private interface SocketWork<T> {
-        T run() throws IOException;
-    }
-
-    /** Logs work on a connection of its own as one command. */
-    private <T> T runLogged(NodeAddress server, NodeCommand command, Function<T, NodeReply> outcome, SocketWork<T> work)
-            throws IOException {
-        List<Exchange> exchange = log(server, command);
-        try {
-            T result = work.run();
-            options.listener().answeredAll(exchange, List.of(outcome.apply(result)));
-            return result;
-        } catch (IOException e) {
-            options.listener().answeredAll(exchange, List.of(FailureText.reply(e)));
-            throw e;
         }
     }
 
@@ -313,7 +292,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         List<Exchange> all = new ArrayList<>(commands.size());
         for (NodeCommand command : commands) {
             all.add(new Exchange(
-                    exchanges.incrementAndGet(), now, node, command, view.isPolling, view.changes(now, command)));
+                    exchanges.nextNumber(), now, node, command, view.isPolling, view.changes(now, command)));
         }
         try {
             options.listener().sendingAll(all);
@@ -410,6 +389,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         @Override
         public void reconnect(NodeAddress node) {
             transport.hangUp(reachable(node));
+        }
+
+        @Override
+        public void abort(NodeAddress node) {
+            direct.abort(reachable(node));
         }
 
         @Override

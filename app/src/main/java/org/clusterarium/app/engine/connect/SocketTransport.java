@@ -33,7 +33,7 @@ final class SocketTransport implements Transport {
     private final GatewayOptions options;
     private final Map<String, DirectLink> links = new ConcurrentHashMap<>();
     private final Map<String, MigratePipeline> pipelines = new ConcurrentHashMap<>();
-    private final Map<String, KeyRelay> relays = new ConcurrentHashMap<>();
+    private final Map<List<String>, KeyRelay> relays = new ConcurrentHashMap<>();
     private volatile long timeoutMillis;
 
     SocketTransport(GatewayOptions options) {
@@ -74,6 +74,17 @@ final class SocketTransport implements Transport {
         }
     }
 
+    /** Breaks the connections for commands to a node, and for keys from it; see {@link ClusterGateway#abort}. */
+    void abort(NodeAddress node) {
+        Optional.ofNullable(links.get(node.hostAndPort())).ifPresent(link -> link.connector.abort());
+        Optional.ofNullable(pipelines.get(node.hostAndPort())).ifPresent(MigratePipeline::abort);
+        relays.forEach((ends, relay) -> {
+            if (ends.getFirst().equals(node.hostAndPort())) {
+                relay.abort();
+            }
+        });
+    }
+
     /** Sends groups of commands one after the other; see {@link ClusterGateway#sendPaced}. */
     CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
         return pipelines
@@ -94,7 +105,7 @@ final class SocketTransport implements Transport {
 
     private KeyRelay relay(NodeAddress source, NodeAddress target) {
         return relays.computeIfAbsent(
-                source.hostAndPort() + " " + target.hostAndPort(), pair -> new KeyRelay(options, source, target));
+                List.of(source.hostAndPort(), target.hostAndPort()), pair -> new KeyRelay(options, source, target));
     }
 
     @Override

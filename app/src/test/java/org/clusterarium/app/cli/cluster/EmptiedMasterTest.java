@@ -29,7 +29,10 @@ class EmptiedMasterTest {
                 server, 3, 0, "--cluster-node-timeout", "5000", "--rename-command", "CONFIG", "HIDDEN")) {
             String seed = cluster.addresses().get(0).hostAndPort();
             succeed(commands, "reshard", seed, "--slot-ranges", "10922-16383", "--to", seed, "--yes");
-            assertThat(commands.out()).containsPattern("WARNING.* may follow the receiver");
+            assertThat(commands.out())
+                    .containsPattern("WARNING.* may follow the receiver")
+                    .containsPattern("Not verified:.* now follows the receiver")
+                    .doesNotContain("[OK]");
             Await.until(
                     () -> "it follows",
                     () -> cluster.send(2, "INFO", "replication")

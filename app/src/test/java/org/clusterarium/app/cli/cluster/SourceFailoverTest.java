@@ -15,6 +15,8 @@ import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The source of a move is replaced by its replica while slots are open. */
 class SourceFailoverTest {
@@ -72,9 +74,11 @@ class SourceFailoverTest {
         }
     }
 
-    @Test
+    /** With a timeout of an hour, the move ends only if no request waits for it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"3000", "3600000"})
     @Tag("slow")
-    void aSourceThatHangsIsNamedAndItsSuccessorEndsTheMove() {
+    void aSourceThatHangsIsNamedAndItsSuccessorEndsTheMove(String timeout) {
         Commands commands = new Commands(folder);
         try (TestDeployment cluster = TestDeployment.cluster(3, 1)) {
             IntStream.range(0, 300).forEach(key -> cluster.send(0, "SET", key + TAG, "value"));
@@ -101,7 +105,7 @@ class SourceFailoverTest {
                     "--throttle",
                     "50",
                     "--timeout",
-                    "3000",
+                    timeout,
                     "--yes");
 
             hang.join();

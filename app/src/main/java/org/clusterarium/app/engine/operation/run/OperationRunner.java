@@ -310,11 +310,14 @@ public final class OperationRunner {
     /** The verification of a step that recovery found done in the nodes' views. Views say nothing about keys, so a move passes only after a repeated check. */
     private Verification verificationOfSkipped(OperationStep step) {
         StepAdvice known = advice.get(step.number());
-        if (known != null
-                && known.verdict() == StepAdvice.Verdict.NOT_NEEDED
-                && step.step() instanceof PlanStep.Reset reset) {
+        boolean isLeftOut = known != null && known.verdict() == StepAdvice.Verdict.NOT_NEEDED;
+        if (isLeftOut && step.step() instanceof PlanStep.Reset reset) {
             // the node is down, and still takes itself for a member when it returns
             return Verification.unverified(PlanObstacle.FORGOTTEN_ONLY, reset.node());
+        } else if (isLeftOut
+                && step.step() instanceof PlanStep.Replicate(var replica, var master)
+                && !context.now().isUsable(replica)) {
+            return Verification.unverified(PlanObstacle.REPLICA_NOT_MOVED, replica, master);
         }
         return step.move().isPresent() && !checkedAgain.contains(step.number())
                 ? Verification.unverified(PlanObstacle.CHECK_FOUND_DONE)

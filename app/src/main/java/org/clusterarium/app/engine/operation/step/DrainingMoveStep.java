@@ -70,19 +70,21 @@ final class DrainingMoveStep implements Step {
         target.slots = target.slots.plus(move.slots());
         CompletableFuture<Void> ended = new CompletableFuture<>();
         source.departures.add(ended);
+        context.sources.watch(context, move, ended);
+        boolean drains = source.slots.isEmpty();
 
         try {
-            if (source.slots.isEmpty()) {
+            if (drains) {
                 pinAll(io);
             }
             verifiedMove.run(io);
-            warnOfSilentReplicas(io.progress());
+            silent.forEach(node -> doubt(io, PlanObstacle.NOT_PINNED, node));
         } finally {
             ended.complete(null);
-            if (!pinned.isEmpty()) {
+            if (drains) {
                 // a move that began earlier may end later
                 io.awaitAll(List.copyOf(source.departures));
-                releaseAll(io);
+                checkRolesAndRelease(io);
             }
         }
     }
@@ -104,11 +106,11 @@ final class DrainingMoveStep implements Step {
                 .forEach(silent::add);
     }
 
-    private void warnOfSilentReplicas(StepProgress progress) {
-        Stream<Verification> doubts =
-                silent.stream().map(node -> Verification.unverified(PlanObstacle.NOT_PINNED, node));
-        progress.verifications =
-                Stream.concat(progress.verifications.stream(), doubts).toList();
+    private static void doubt(StepIo io, PlanObstacle what, NodeId node) {
+        StepProgress progress = io.progress();
+        progress.verifications = Stream.concat(
+                        progress.verifications.stream(), Stream.of(Verification.unverified(what, node)))
+                .toList();
     }
 
     private void pin(StepIo io, NodeId node) {
@@ -125,20 +127,46 @@ final class DrainingMoveStep implements Step {
     }
 
     /** A node follows the receiver at the moment when it learns that the last slot has gone. So its pin must last until then. */
-    private void releaseAll(StepIo io) {
+    private void checkRolesAndRelease(StepIo io) {
         boolean isDrained = showsDrained(view(io, move.source())) || showsDrained(view(io, move.target()));
         Deadline deadline = io.deadline(GOSSIP_TIMEOUT);
-        for (NodeId node : pinned) {
-            NodeReply view = view(io, node);
-            while (isDrained && !showsDrained(view) && !hasEnded(view) && !deadline.isOver()) {
-                io.sleepThroughStop(io.shortPause());
-                view = view(io, node);
+        for (NodeId node : shard()) {
+            NodeReply view = isDrained ? awaitDrained(io, node, deadline) : view(io, node);
+            if (isDrained && showsOtherShard(view) && !getsAnotherRole(node)) {
+                doubt(io, PlanObstacle.FOLLOWS_RECEIVER, node);
             }
             boolean isSafe = isDrained ? showsDrained(view) : view.answered();
-            if (hasEnded(view) || isSafe && release(io, node)) {
+            if (pinned.contains(node) && (hasEnded(view) || isSafe && release(io, node))) {
                 io.journal(new OperationEvent.Pinned(node, false));
             }
         }
+    }
+
+    /** Returns the last view of a node. One that gives none is only waited for if it has a pin to release. */
+    private NodeReply awaitDrained(StepIo io, NodeId node, Deadline deadline) {
+        while (true) {
+            NodeReply view = view(io, node);
+            boolean isWorthWaiting = pinned.contains(node) ? !hasEnded(view) : view.isOk();
+            if (showsDrained(view) || !isWorthWaiting || deadline.isOver()) {
+                return view;
+            }
+            io.sleepThroughStop(io.shortPause());
+        }
+    }
+
+    private boolean showsOtherShard(NodeReply view) {
+        return ServerQuery.views(List.of(view)).stream()
+                .flatMap(seen -> seen.topology().myself().flatMap(ClusterNode::masterId).stream())
+                .anyMatch(master -> !shard().contains(master));
+    }
+
+    /** Whether the plan removes a node or gives it a master. Those steps check its role themselves. */
+    private boolean getsAnotherRole(NodeId node) {
+        return context.plan().steps().stream()
+                .anyMatch(step ->
+                        step instanceof PlanStep.Forget forget && forget.node().equals(node)
+                                || step instanceof PlanStep.Replicate replicate
+                                        && replicate.node().equals(node));
     }
 
     /** Returns whether it has worked. A failure must not hide the result of the move; the journal keeps the pin, and the user is told. */

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -21,7 +20,6 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
 /** Sends the commands of a {@link SlotMigrationPipeline}, and hands the replies back to it. Belongs to the thread of the runner. */
@@ -42,7 +40,6 @@ final class PipelineDriver implements StepIo.Machine {
 
     private long keysAtLastCheck;
     private boolean isChecking;
-    private boolean isAskingAboutSource;
 
     /** Groups the requests that are sent together: same node, same attempt number. */
     private record Envelope(NodeId node, int attempt) {}
@@ -117,9 +114,8 @@ final class PipelineDriver implements StepIo.Machine {
     private void sendNow(NodeId node, List<Request> requests) {
         List<NodeCommand> commands =
                 ClusterGateway.flat(requests.stream().map(Request::commands).toList());
-        // skip a failed source, and another master that has timed out before: that one learns the new owner by gossip
-        boolean isSkipped =
-                isNeitherSourceNorTarget(node) && context.silent.contains(node) || context.failedSources.contains(node);
+        // skip another master that has timed out before: it learns the new owner by gossip
+        boolean isSkipped = isNeitherSourceNorTarget(node) && context.silent.contains(node);
         CompletionStage<List<NodeReply>> sent = isSkipped
                 ? CompletableFuture.completedStage(Collections.nCopies(
                         commands.size(), new NodeReply.Unreachable("it did not answer before", TroubleKind.LOST)))
@@ -140,38 +136,18 @@ final class PipelineDriver implements StepIo.Machine {
             context.queue(move.source()).onReply(move.target(), reply);
         }
         if (request.node().equals(move.source())) {
-            watchSource(reply);
+            showSilence(reply);
         }
         pipeline.answered(request, reply);
     }
 
-    private void watchSource(NodeReply reply) {
+    private void showSilence(NodeReply reply) {
         if (reply.isOk()) {
             progress.awaited = Optional.empty();
         } else if (!reply.answered() && MigrateCommand.isTimeout(reply)) {
             progress.awaited =
                     Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, move.source(), Reason.fromReply(reply)));
-            askAboutSource();
         }
-    }
-
-    /** A target may serve no key while it imports from a failed master. So the move must end soon, and go on with the successor. */
-    private void askAboutSource() {
-        if (isAskingAboutSource) {
-            return;
-        }
-        isAskingAboutSource = true;
-        context.gateway()
-                .send(context.addressOf(move.target()), ServerQuery.VIEW)
-                .thenAcceptAsync(
-                        reply -> {
-                            isAskingAboutSource = false;
-                            ServerQuery.views(List.of(reply)).stream()
-                                    .flatMap(view -> view.topology().node(move.source()).stream())
-                                    .filter(source -> source.has(NodeFlag.FAIL))
-                                    .forEach(source -> context.failedSources.add(source.id()));
-                        },
-                        context.inbox());
     }
 
     private boolean isNeitherSourceNorTarget(NodeId node) {

@@ -59,8 +59,7 @@ public final class StepContext {
     /** Masters that only need to be notified of new owners, and timed out once. They learn by gossip, and are not waited for again. */
     final Set<NodeId> silent = new TreeSet<>();
 
-    /** Sources that have timed out, and that the cluster has declared failed. They are not waited for again. */
-    final Set<NodeId> failedSources = new TreeSet<>();
+    final SourceWatch sources;
 
     /** Replicas that did not catch up in time for a check. They are not waited for again. Any thread. */
     final Set<NodeId> behind = ConcurrentHashMap.newKeySet();
@@ -78,6 +77,7 @@ public final class StepContext {
             ServerCapabilities capabilities,
             RunnerOptions options) {
         this.servers = servers;
+        this.sources = new SourceWatch(servers.gateway());
         this.plan = plan;
         this.now = now;
         this.capabilities = capabilities;
@@ -109,7 +109,7 @@ public final class StepContext {
     }
 
     public ClusterGateway gateway() {
-        return servers.gateway();
+        return sources;
     }
 
     public Plan plan() {
@@ -123,7 +123,7 @@ public final class StepContext {
     /** {@link #now}, with the flag FAIL on the sources that hang by now. */
     public ClusterTopology withFailedSources() {
         return now.with(now.nodes().stream()
-                .map(node -> failedSources.contains(node.id()) ? node.with(NodeFlag.FAIL, true) : node)
+                .map(node -> sources.isGivenUp(node.address()) ? node.with(NodeFlag.FAIL, true) : node)
                 .toList());
     }
 

@@ -77,7 +77,7 @@ class RestartedTargetTest {
     @Test
     @Tag("slow")
     void aRemovalThatADeadNodeHasMissedIsNotCalledVerified(@TempDir Path folder) {
-        try (TestDeployment cluster = TestDeployment.cluster(3, 1);
+        try (TestDeployment cluster = TestDeployment.cluster(3, 3);
                 RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             for (int i = 0; i < 2_000; i++) {
                 cluster.send(2, "SET", "key" + i, "value");
@@ -96,15 +96,23 @@ class RestartedTargetTest {
             TestOperations.awaitPhase(operations, OperationPhase.PAUSED);
 
             cluster.server(3).kill();
+            cluster.server(5).kill();
             Await.until(
-                    "it has failed",
-                    () -> cluster.server(0).ask("CLUSTER", "NODES").contains("slave,fail "));
+                    "both have failed",
+                    () -> cluster.server(0)
+                                    .ask("CLUSTER", "NODES")
+                                    .lines()
+                                    .filter(line -> line.contains("slave,fail "))
+                                    .count()
+                            == 2);
             operations.setPace(OperationPace.FULL);
             operations.resume();
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
             assertThat(TestOperations.now(operations).state().unverifiedReasons())
-                    .contains(Reason.of(PlanObstacle.CHECK_NOT_FORGOTTEN, dead, leaving));
+                    .contains(Reason.of(PlanObstacle.CHECK_NOT_FORGOTTEN, dead, leaving))
+                    .extracting(Reason::what)
+                    .contains(PlanObstacle.REPLICA_NOT_MOVED);
         }
     }
 

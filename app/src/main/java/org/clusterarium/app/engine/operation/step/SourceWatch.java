@@ -1,0 +1,155 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.operation.MigrateCommand;
+import org.clusterarium.model.operation.Successor;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
+
+/**
+ * The gateway of one attempt at an operation. It stops waiting for the source of a move that hangs, once the cluster has given it up.
+ *
+ * <p>A target ignores gossip about slots that it imports, and may serve no key while it assigns them to a failed master.
+ * So the move must end without the timeout of each request, and go on with the successor.
+ */
+final class SourceWatch implements ClusterGateway {
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final NodeReply GIVEN_UP = new NodeReply.Unreachable("no answer in time", TroubleKind.NO_ANSWER);
+
+    private final ClusterGateway gateway;
+    private final Map<String, Source> sources = new ConcurrentHashMap<>();
+
+    /** The requests to one source. The threads of the connections change it too. */
+    private static final class Source {
+        private final Set<CompletionStage<?>> pending = ConcurrentHashMap.newKeySet();
+        private volatile boolean hasTimedOut;
+        private volatile boolean isGivenUp;
+    }
+
+    SourceWatch(ClusterGateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** Watches the source of a move until the move has ended. Sends nothing while the source answers. For the runner's thread. */
+    void watch(StepContext context, SlotMove move, Future<?> ended) {
+        Source source = sources.computeIfAbsent(context.addressOf(move.source()).hostAndPort(), first -> new Source());
+        Set<CompletionStage<?>> earlier = Set.copyOf(source.pending);
+        Runnable look = () -> {
+            if (ended.isDone()) {
+                return;
+            }
+            boolean isLate = !Collections.disjoint(earlier, source.pending);
+            CompletionStage<?> judged =
+                    isLate ? askTarget(context, move, source) : CompletableFuture.completedStage(null);
+            judged.thenRunAsync(() -> watch(context, move, ended), context.inbox());
+        };
+        context.time().after(INTERVAL_NANOS, () -> context.inbox().execute(look));
+    }
+
+    private CompletionStage<Void> askTarget(StepContext context, SlotMove move, Source source) {
+        return gateway.send(context.addressOf(move.target()), ServerQuery.VIEW).thenAccept(reply -> {
+            for (NodeView view : ServerQuery.views(List.of(reply))) {
+                boolean hasFailed = view.topology()
+                        .node(move.source())
+                        .filter(node -> node.has(NodeFlag.FAIL))
+                        .isPresent();
+                // without a successor it gets its full time, because it may only be busy with a big key
+                boolean isReplaced = Successor.of(move.source(), context.now(), view.topology())
+                        .isPresent();
+                if (hasFailed && (isReplaced || source.hasTimedOut)) {
+                    source.isGivenUp = true;
+                    gateway.abort(context.addressOf(move.source()));
+                }
+            }
+        });
+    }
+
+    /** Whether this gateway no longer sends anything to a node. */
+    boolean isGivenUp(NodeAddress node) {
+        Source source = sources.get(node.hostAndPort());
+        return source != null && source.isGivenUp;
+    }
+
+    private CompletionStage<List<NodeReply>> watched(
+            NodeAddress node, int replies, Supplier<CompletionStage<List<NodeReply>>> send) {
+        Source source = sources.get(node.hostAndPort());
+        if (source == null) {
+            return send.get();
+        } else if (source.isGivenUp) {
+            return CompletableFuture.completedStage(Collections.nCopies(replies, GIVEN_UP));
+        }
+        CompletionStage<List<NodeReply>> sent = send.get();
+        source.pending.add(sent);
+        return sent.whenComplete((answers, failure) -> {
+            source.pending.remove(sent);
+            source.hasTimedOut = answers != null
+                    && !answers.isEmpty()
+                    && answers.getLast() instanceof NodeReply.Unreachable silence
+                    && MigrateCommand.isTimeout(silence);
+        });
+    }
+
+    @Override
+    public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
+        return watched(node, 1, () -> gateway.send(node, command).thenApply(List::of))
+                .thenApply(List::getFirst);
+    }
+
+    @Override
+    public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
+        return watched(node, commands.size(), () -> gateway.sendAll(node, commands));
+    }
+
+    @Override
+    public CompletionStage<List<NodeReply>> sendPaced(NodeAddress node, List<List<NodeCommand>> groups) {
+        return watched(node, groups.getFirst().size(), () -> gateway.sendPaced(node, groups));
+    }
+
+    @Override
+    public CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
+        return watched(relay.source(), 1, () -> gateway.relay(relay));
+    }
+
+    @Override
+    public CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
+        return gateway.canRelay(source, target);
+    }
+
+    @Override
+    public CompletionStage<NodeReply> sendOnSeparateConnection(NodeAddress node, NodeCommand question) {
+        return gateway.sendOnSeparateConnection(node, question);
+    }
+
+    @Override
+    public void reconnect(NodeAddress node) {
+        gateway.reconnect(node);
+    }
+
+    @Override
+    public ConnectionMode mode() {
+        return gateway.mode();
+    }
+
+    @Override
+    public void close() {
+        gateway.close();
+    }
+}
