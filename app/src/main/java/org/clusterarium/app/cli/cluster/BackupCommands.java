@@ -10,6 +10,7 @@ import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.backup.BackupFiles;
 import org.clusterarium.app.engine.operation.backup.BackupScan;
 import org.clusterarium.app.engine.operation.backup.NodeReaders;
 import org.clusterarium.app.engine.session.ConnectionRequest;
@@ -43,20 +44,25 @@ public final class BackupCommands {
                 description = "Read from replicas that are in sync, so that masters need not fork.")
         private boolean fromReplicas;
 
+        private boolean replacesBackup;
+
         @Override
         protected ConnectionRequest servers() {
             return request(beforeLast(words));
         }
 
         @Override
-        protected PreviewedPlan plan(Surveyed cluster) {
-            return cluster.with(BackupPlanner.plan(cluster.picture(), fromReplicas));
+        protected PreviewedPlan plan(Surveyed cluster) throws IOException {
+            replacesBackup = new BackupFiles(Path.of(words.getLast())).hasBackup();
+            return cluster.with(
+                    BackupPlanner.plan(cluster.picture(), fromReplicas),
+                    replacesBackup ? List.of("This replaces the earlier backup in " + words.getLast()) : List.of());
         }
 
-        /** Needs no confirmation, because a backup changes nothing. */
+        /** A backup changes no server, so only the loss of an earlier one needs a confirmation. */
         @Override
         protected boolean isConfirmed() {
-            return true;
+            return !replacesBackup || super.isConfirmed();
         }
 
         /** Makes the folder before the first step: a backup that cannot begin shall leave nothing to resume. */

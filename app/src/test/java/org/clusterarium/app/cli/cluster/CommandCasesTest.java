@@ -110,12 +110,18 @@ class CommandCasesTest {
     }
 
     @Test
-    void aBackupNeedsNoTerminal() {
+    void aBackupNeedsNoTerminalUnlessItReplacesOne() {
         Path saved = folder.resolve("saved");
         assertThat(commands.execute("cluster", "backup", seed, saved.toString()))
                 .as(commands.said())
                 .isZero();
         assertThat(Files.exists(saved.resolve("nodes.json"))).isTrue();
+
+        assertThat(commands.execute("cluster", "backup", seed, saved.toString()))
+                .isOne();
+        assertThat(commands.said()).contains("This replaces the earlier backup", "nothing was changed");
+        assertThat(commands.execute("cluster", "backup", seed, saved.toString(), "--yes"))
+                .isZero();
     }
 
     @Test

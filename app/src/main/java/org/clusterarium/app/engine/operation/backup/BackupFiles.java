@@ -86,6 +86,11 @@ public final class BackupFiles {
         });
     }
 
+    /** Whether the folder has data files of a backup, even of an unfinished one. */
+    public boolean hasBackup() throws IOException {
+        return !files("redis-node-*.rdb").isEmpty();
+    }
+
     /** Renames the folder if it has data, so that the next backup replaces nothing. The new name ends with the local time of its last change. */
     public void setAside() throws IOException {
         if (files("*.rdb").isEmpty()) {
