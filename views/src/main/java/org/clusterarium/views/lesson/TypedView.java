@@ -7,7 +7,7 @@ import org.clusterarium.model.lesson.ExperimentRun;
 
 /** Commands as a terminal shows them, each with what it printed. */
 final class TypedView extends VBox {
-    private static final int MAX_LINES = 14;
+    private static final int MAX_LINES = 20;
 
     TypedView(List<ExperimentRun.Typed> typed) {
         getStyleClass().add("lesson-trial");

@@ -411,7 +411,10 @@ public final class MomentViewModel {
         long shown = pace.advance(() -> steps.since(timeline, pace.lastStepMicros()), targetMicros, elapsedWallMicros);
         show(timeline, shown, pace.pausedStep().isPresent() ? SlowMotion.messageTime(timeline, shown) : shown);
         if (live.get()) {
-            current.clock().ifPresent(time -> time.run(pace.pausedStep().isPresent() ? CRAWL_SPEED : 1));
+            // a new speed would cancel the user's step to the next message
+            current.clock()
+                    .filter(time -> pace.pausedStep().isPresent() || time.speed() == CRAWL_SPEED)
+                    .ifPresent(time -> time.run(pace.pausedStep().isPresent() ? CRAWL_SPEED : 1));
         } else if (shown >= current.nowMicros() && pace.pausedStep().isEmpty()) {
             advanceReplay(current, 0);
         }

@@ -1,6 +1,9 @@
 package org.clusterarium.views.shell;
 
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
 import javafx.geometry.Bounds;
 import javafx.scene.AccessibleAttribute;
@@ -52,11 +55,14 @@ final class KeyboardAids {
 
     private void explain(ButtonBase button) {
         Bounds place = button.localToScreen(button.getLayoutBounds());
-        if (place != null
-                && button.isFocused()
-                && button.queryAccessibleAttribute(AccessibleAttribute.HELP) instanceof String help) {
-            Tooltip tooltip = new Tooltip(help);
+        Optional<String> help = Stream.of(AccessibleAttribute.HELP, AccessibleAttribute.TEXT)
+                .map(attribute -> Objects.toString(button.queryAccessibleAttribute(attribute), ""))
+                .filter(text -> !text.isBlank())
+                .findFirst();
+        if (place != null && button.isFocused() && help.isPresent()) {
+            Tooltip tooltip = new Tooltip(help.get());
             tooltip.setAutoHide(true);
+            tooltip.addEventFilter(KeyEvent.KEY_PRESSED, pressed -> tooltip.hide());
             tooltip.setConsumeAutoHidingEvents(false);
             tooltip.show(button, place.getMinX(), place.getMaxY());
             shown = tooltip;
