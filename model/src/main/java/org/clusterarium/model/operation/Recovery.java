@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
@@ -90,6 +93,33 @@ public record Recovery(
         /** Whether the step is to be carried out. */
         public boolean isOpen() {
             return verdict == Verdict.TO_DO || verdict == Verdict.TO_COMPLETE;
+        }
+
+        /** Why the result of the step cannot count as verified, even if it succeeds now. */
+        public List<Reason> doubts(ClusterTopology now) {
+            if (step.step() instanceof PlanStep.Forget planned && resumeAs instanceof PlanStep.Forget revised) {
+                // a node that misses CLUSTER FORGET tells the others of the removed node when it returns
+                return planned.by().stream()
+                        .filter(node ->
+                                !revised.by().contains(node) && now.node(node).isPresent())
+                        .map(node -> Reason.of(PlanObstacle.CHECK_NOT_FORGOTTEN, node, planned.node()))
+                        .toList();
+            } else if (step.step() instanceof PlanStep.MoveSlots(var planned)
+                    && resumeAs instanceof PlanStep.MoveSlots(var revised)
+                    && !planned.source().equals(revised.source())
+                    && lacksMarks(revised, now)) {
+                return List.of(Reason.of(PlanObstacle.SERVED_HALF_MOVED, revised.source()));
+            }
+            return List.of();
+        }
+
+        /** Whether the source serves slots that the target imports, without sending clients there. */
+        private static boolean lacksMarks(SlotMove move, ClusterTopology now) {
+            SlotSet imported =
+                    now.node(move.target()).map(ClusterNode::markedSlots).orElse(SlotSet.EMPTY);
+            SlotSet redirected =
+                    now.node(move.source()).map(ClusterNode::markedSlots).orElse(SlotSet.EMPTY);
+            return !move.slots().and(imported).minus(redirected).isEmpty();
         }
 
         /** Returns the advice for the cluster as it will be when the step's turn comes. */

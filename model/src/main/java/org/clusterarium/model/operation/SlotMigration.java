@@ -434,7 +434,7 @@ public final class SlotMigration {
         return Reason.of(who, Reason.fromReply(answer));
     }
 
-    private void fail(Reason reason) {
+    void fail(Reason reason) {
         failure = reason;
         hasLeftCopies = phase == Phase.LIST_COPIES || phase == Phase.DROP_COPIES;
         phase = Phase.FAILED;

@@ -85,6 +85,21 @@ public final class SlotMigrationPipeline {
         return underWay.isEmpty() && !waiting.isEmpty() && open.size() < window && !stopping && failures.isEmpty();
     }
 
+    /** Whether the next {@link #take} gives slots to the target. */
+    public boolean isAboutToAssignSlots() {
+        return underWay.isEmpty()
+                && open.values().stream()
+                        .anyMatch(move -> move.isAboutToAssignTarget() || move.isAboutToAssignTargetAgain());
+    }
+
+    /** Fails all open slots, and leaves them as they are. Call it between two waves. */
+    public void failOpenSlots(Reason why) {
+        for (SlotMigration move : List.copyOf(open.values())) {
+            move.fail(why);
+            removeIfFinished(move);
+        }
+    }
+
     /** Slots are opened only while no stop is wanted and nothing has failed. */
     private void openMoreSlots() {
         while (isAboutToOpenSlots()) {

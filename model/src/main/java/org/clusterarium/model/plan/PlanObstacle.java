@@ -28,7 +28,7 @@ public enum PlanObstacle {
     RESTORE_DATABASES(
             "The backup has keys in database {1}, but there is no database {1} on {0}. Use a Valkey 9 cluster with enough cluster-databases. Or load the file into a single server, and copy each database with cluster import --from-db"),
     RESTORE_NOT_EMPTY(
-            "Master {0} has {1} keys, but a backup needs an empty cluster. Create another cluster, or delete the keys with FLUSHALL on each master"),
+            "Master {0} has {1} keys, but a restore needs an empty cluster. Create another cluster, or delete the keys with FLUSHALL on each master"),
     RESTORE_TOO_NEW(
             "Node {0} ({1}) cannot read {2} keys of the backup, because they need RDB version {3}. One of them is {4}. Restore the backup into servers of the version that it came from, or newer ones"),
     RESTORE_NO_ROOM("Master {0} has room for {1} MB but would get about {2} MB of keys. Raise maxmemory there first"),
@@ -408,6 +408,11 @@ public enum PlanObstacle {
             "{0} did not answer, and may follow the receiver when it returns. A failover during that sync can lose all keys there"),
     FOLLOWS_RECEIVER("{0} now follows the receiver. Until its sync ends, a failover can lose all keys there"),
     REPLICA_NOT_MOVED("{0} was down, and did not become a replica of {1}"),
+    SERVED_HALF_MOVED(
+            "{0} took over half-moved slots, and did not know of the moved keys. Writes may have replaced them, and deleted keys may be back"),
+    IMPORT_MAY_WAKE(
+            "{0} hung during its import. If it still hangs, kill it: when it wakes up, it can take the slots with old keys"),
+    IMPORT_WOKE("{0} took the slots although its replica had replaced it. Writes to them may be lost"),
     UNDONE_IN_PART("the rollback is incomplete: it has left out steps ({0}). They need a new plan"),
     OPENED_SINCE("{0} has opened slots since the plan was made: {1}"),
     CLOSED_SINCE("{0} has closed slots since the plan was made, perhaps by order of another tool: {1}"),

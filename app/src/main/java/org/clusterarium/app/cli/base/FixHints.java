@@ -33,6 +33,10 @@ public final class FixHints {
             "cluster fix deletes those that the owner has with the same value; with --bring-back-keys it brings those there"
                     + " that the owner lacks; with --delete-differing-copies it deletes those that have another value there";
 
+    private static final String HIDDEN =
+            "A key stays after cluster fix if its owner has another value. That can be the older one;"
+                    + " if you do not need these keys, add --delete-differing-copies";
+
     private static final String FOLLOW =
             "cluster replicate NEW OLD OLD --master-id NEW lets the old master follow, with the address of each";
 
@@ -51,6 +55,7 @@ public final class FixHints {
             case SlotFinding.SlotsOfLostOwner f -> Optional.of(GIVE_UP);
             case MembershipFinding.NodeFailed f -> Optional.of(FORGET);
             case SlotFinding.StrayKeys f -> Optional.of(KEYS);
+            case SlotFinding.KeysHidden f -> Optional.of(HIDDEN);
             case ReplicationFinding.SplitMasters f -> Optional.of(FOLLOW);
             default -> Optional.empty();
         };

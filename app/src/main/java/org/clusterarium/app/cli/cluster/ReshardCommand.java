@@ -88,7 +88,7 @@ public final class ReshardCommand extends OperationCommand.Throttled {
                 names = "--slot-ranges",
                 paramLabel = "SLOTS",
                 converter = Slots.class,
-                description = "These slots, such as 0-99,5000.")
+                description = "These slots, such as 0-99,5000. Without --from.")
         private SlotSet chosen = SlotSet.EMPTY;
     }
 

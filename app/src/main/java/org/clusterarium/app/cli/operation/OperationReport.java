@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.base.FixHints;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
@@ -44,7 +46,7 @@ final class OperationReport implements OperationListener {
     private static final long REPEAT_REASON_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long NEW_REASON_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int BAR_WIDTH = 30;
-    private static final int MAX_DOUBTS = 5;
+    private static final int MAX_DOUBTS_OF_A_KIND = 3;
     private static final int MAX_EXAMPLES = 3;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -65,6 +67,9 @@ final class OperationReport implements OperationListener {
     private int slots;
     private long keys;
     private long foundKeys;
+
+    /** A failover loses replies, and makes some keys move twice. Their count is wrong then. */
+    private boolean hasFailedOver;
 
     private @Nullable OperationRun currentRun;
     private @Nullable HandOverPrompt prompt;
@@ -122,6 +127,9 @@ final class OperationReport implements OperationListener {
         slots = progress.slots();
         keys = progress.keys();
         foundKeys = progress.count().found();
+        hasFailedOver |= progress.awaited()
+                .filter(why -> why.what() == PlanObstacle.HEIR_NOT_READY)
+                .isPresent();
         long now = System.nanoTime();
         if (!progress.waitsForPerson()) {
             progress.awaited().ifPresent(why -> printWaiting(why, now));
@@ -207,16 +215,14 @@ final class OperationReport implements OperationListener {
                     : !state.operation().plan().moves().isEmpty();
             int steps = state.steps(StepStatus.DONE).size();
             String what = moves
-                    ? Counted.of(slots, "slot") + " with " + Counted.of(keys, "key") + " moved"
+                    ? Counted.of(slots, "slot") + (hasFailedOver ? "" : " with " + Counted.of(keys, "key")) + " moved"
                     : steps + " of "
                             + Counted.of(state.operation().steps().size(), "step") + " done"
                             + (keys > 0 ? ", " + Counted.of(keys, "key") + " brought" : "")
                             + (foundKeys > 0 ? ", " + Counted.of(foundKeys, "key") + " already there" : "");
             console.printf("%s %s in %.2f s.%n", mark(state), what, seconds);
             if (phase == OperationPhase.DONE) {
-                texts(state.unverifiedReasons()).stream()
-                        .limit(MAX_DOUBTS)
-                        .forEach(doubt -> console.println("Not verified: " + doubt + "."));
+                printDoubts(state.unverifiedReasons());
                 texts(state.unsaved()).forEach(unsaved -> console.println("Not saved: " + unsaved + "."));
                 texts(state.confirmed()).forEach(check -> console.println("Checked: " + check + "."));
             }
@@ -227,6 +233,9 @@ final class OperationReport implements OperationListener {
             if (phase == OperationPhase.CANCELLED) {
                 console.println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
             } else if (phase != OperationPhase.DONE) {
+                printDoubts(state.unverifiedReasons().stream()
+                        .filter(doubt -> doubt.what() == PlanObstacle.IMPORT_MAY_WAKE)
+                        .toList());
                 texts(FailoverBlock.warnings(state)).forEach(block -> console.println("[WARNING] " + block + "."));
                 remedies(state).forEach(console::println);
                 console.println(nextSteps(state));
@@ -291,6 +300,20 @@ final class OperationReport implements OperationListener {
             case RESTARTED_SINCE -> Optional.of("Check its keys. Then roll back, and make a new plan.");
             default -> advice(Remedy.of(reason));
         };
+    }
+
+    /** Shows each kind, because many doubts about keys must not hide a node that was not reset. */
+    private void printDoubts(List<Reason> doubts) {
+        List<Reason> shown = doubts.stream()
+                .collect(Collectors.groupingBy(Reason::what, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(alike -> alike.stream().limit(MAX_DOUBTS_OF_A_KIND))
+                .toList();
+        texts(shown).forEach(doubt -> console.println("Not verified: " + doubt + "."));
+        if (shown.size() < doubts.size()) {
+            console.println("Not verified: " + (doubts.size() - shown.size()) + " more of these kinds.");
+        }
     }
 
     private static Optional<String> advice(Remedy remedy) {

@@ -53,7 +53,7 @@ final class KeyRelay implements AutoCloseable {
                 .toList();
     }
 
-    /** Ends the wait for the source. */
+    /** Ends the wait for both nodes. */
     void abort() {
         first.abort();
         second.abort();

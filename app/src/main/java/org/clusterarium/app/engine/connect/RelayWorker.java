@@ -35,6 +35,9 @@ final class RelayWorker implements AutoCloseable {
     /** Maximum age of the copies at the release. After a longer time, for example if this computer slept, the target may have changed. */
     private static final long MAX_COPY_AGE_MILLIS = 1_000;
 
+    /** The target gets released slots only when their batch has ended. That must come before a failover, because the source's replica would serve them empty. */
+    private static final long SOURCE_TIMEOUT_MILLIS = 1_000;
+
     private static final int LOAD_SAMPLES = 3;
     private static final long POLL_NANOS = 1_000_000;
 
@@ -237,7 +240,8 @@ final class RelayWorker implements AutoCloseable {
 
     private DirectSocket connect(DirectConnector connector) throws IOException {
         DirectSocket socket = connector.connection();
-        socket.timeout(options.limits().commandTimeout().toMillis());
+        long timeout = options.limits().commandTimeout().toMillis();
+        socket.timeout(connector == source ? Math.min(timeout, SOURCE_TIMEOUT_MILLIS) : timeout);
         socket.discardUnsentOnClose();
         return socket;
     }
@@ -280,8 +284,9 @@ final class RelayWorker implements AutoCloseable {
         return socket.replies(commands.size());
     }
 
-    /** Ends the wait for the source. */
+    /** Ends the wait for both nodes. */
     void abort() {
+        target.abort();
         source.abort();
     }
 

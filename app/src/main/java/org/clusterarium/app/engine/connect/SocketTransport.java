@@ -74,12 +74,12 @@ final class SocketTransport implements Transport {
         }
     }
 
-    /** Breaks the connections for commands to a node, and for keys from it; see {@link ClusterGateway#abort}. */
+    /** Breaks the connections to a node, and the relays in which it takes part; see {@link ClusterGateway#abort}. */
     void abort(NodeAddress node) {
         Optional.ofNullable(links.get(node.hostAndPort())).ifPresent(link -> link.connector.abort());
         Optional.ofNullable(pipelines.get(node.hostAndPort())).ifPresent(MigratePipeline::abort);
         relays.forEach((ends, relay) -> {
-            if (ends.getFirst().equals(node.hostAndPort())) {
+            if (ends.contains(node.hostAndPort())) {
                 relay.abort();
             }
         });

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.clusterarium.app.support.Commands;
@@ -111,8 +112,52 @@ class SourceFailoverTest {
             hang.join();
             cluster.server(0).kill();
             assertThat(exit).as(commands.said()).isZero();
-            assertThat(commands.said()).containsPattern("Waiting: node .* does not answer: no answer in time");
+            assertThat(commands.said())
+                    .containsPattern("Waiting: node .* does not answer: no answer in time")
+                    .contains("took over half-moved slots")
+                    .doesNotContain("[OK]");
             assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(300));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void writesToTheSuccessorOfAHangingSourceSurviveTheMove() {
+        Commands commands = new Commands(folder);
+        List<String> tags = IntStream.range(0, 60_000)
+                .mapToObj(number -> "{" + number + "}")
+                .filter(tag -> HashSlot.of(tag.getBytes(StandardCharsets.UTF_8)) < 2_000)
+                .toList();
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1)) {
+            tags.forEach(tag -> cluster.send(0, "SET", tag, "old"));
+            Await.until(
+                    "the replica has all keys", () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(tags.size())));
+            CompletableFuture<List<String>> written = CompletableFuture.supplyAsync(
+                    () -> {
+                        Await.until(
+                                "keys arrive",
+                                () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Int keys && keys.value() > 500);
+                        cluster.server(0).pause();
+                        Await.until(
+                                "the replica has taken over",
+                                () -> cluster.server(3).ask("CLUSTER", "NODES").contains("myself,master"));
+                        return tags.stream()
+                                .filter(tag ->
+                                        cluster.send(3, "SET", tag, "new").isOk())
+                                .toList();
+                    },
+                    Thread::startVirtualThread);
+            String target = cluster.addresses().get(1).hostAndPort();
+
+            int exit =
+                    commands.execute("cluster", "reshard", target, "--slot-ranges", "0-1999", "--to", target, "--yes");
+
+            List<String> acknowledged = written.join();
+            cluster.server(0).kill();
+            assertThat(exit).as(commands.said()).isZero();
+            assertThat(acknowledged)
+                    .isNotEmpty()
+                    .allMatch(tag -> cluster.send(1, "GET", tag).equals(NodeReply.Text.of("new")));
         }
     }
 }

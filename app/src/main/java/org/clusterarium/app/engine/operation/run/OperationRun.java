@@ -264,24 +264,14 @@ public final class OperationRun implements AutoCloseable {
                 Stream.concat(recovery.preparation().stream(), steps.stream()).toList());
         if (recovery.canResume()) {
             unfinished(now).markInheritedCopies();
-            recovery.steps().forEach(advice -> doubtPartialForget(advice, now));
+            recovery.steps()
+                    .forEach(advice -> advice.doubts(now)
+                            .forEach(why -> markUnverified(advice.step().number(), why)));
         }
         restarts.find(state.operation(), now)
                 .forEach(
                         (target, step) -> markUnverified(step, Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target)));
         return attempt(next, one -> one.resume(recovery));
-    }
-
-    /** A node that has failed since the preview misses CLUSTER FORGET, and tells the others of the removed node when it returns. */
-    private void doubtPartialForget(StepAdvice advice, ClusterTopology now) {
-        if (advice.step().step() instanceof PlanStep.Forget planned
-                && advice.resumeAs() instanceof PlanStep.Forget revised) {
-            planned.by().stream()
-                    .filter(node ->
-                            !revised.by().contains(node) && now.node(node).isPresent())
-                    .forEach(node -> markUnverified(
-                            advice.step().number(), Reason.of(PlanObstacle.CHECK_NOT_FORGOTTEN, node, planned.node())));
-        }
     }
 
     /** What each step needs to be resumed now, and the rollback plan. */
@@ -367,7 +357,7 @@ public final class OperationRun implements AutoCloseable {
                 runner = null;
             }
             return state.phase() == OperationPhase.FAILED
-                    ? resumeAfterFailover(steps.withFailedSources(), steps.capabilities())
+                    ? resumeAfterFailover(steps.withHungNodes(), steps.capabilities())
                     : state;
         };
     }

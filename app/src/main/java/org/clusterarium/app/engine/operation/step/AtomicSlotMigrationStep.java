@@ -80,6 +80,36 @@ final class AtomicSlotMigrationStep implements Step {
 
     @Override
     public void run(StepIo io) {
+        try {
+            moveAll(io);
+        } catch (RefusedException failed) {
+            // the keys of an unfinished import are dropped
+            if (arrivedSlots == 0) {
+                setMovedKeys(io, 0);
+            }
+            if (isGivenUp(whole.target())) {
+                io.progress().doubt(PlanObstacle.IMPORT_MAY_WAKE, whole.target());
+                cancelAtSource(io);
+            }
+            throw failed;
+        }
+    }
+
+    /** A Redis source keeps its task for a target that hangs, and meanwhile refuses the successor.  */
+    private void cancelAtSource(StepIo io) {
+        if (driver == MoveDriver.CLUSTER_MIGRATION) {
+            ServerTask.list(io.ask(whole.source(), move.poll())).stream()
+                    .filter(task -> !task.state().isOver()
+                            && task.target().equals(whole.target().value()))
+                    .forEach(task -> io.ask(whole.source(), move.cancel(task.name())));
+        }
+    }
+
+    private boolean isGivenUp(NodeId end) {
+        return context.hangs.isGivenUp(context.addressOf(end));
+    }
+
+    private void moveAll(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
         for (SlotSet left = slotsLeft(io, deadline); !left.isEmpty(); left = slotsLeft(io, deadline)) {
             if (failure.isPresent()) {
@@ -125,6 +155,7 @@ final class AtomicSlotMigrationStep implements Step {
                 throw new RefusedException(
                         PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
             }
+            requireNoSuccessor(views.getFirst());
             SlotSet claimedByBoth = whole.slots().and(target.slots()).and(source.slots());
             SlotSet claimedByNeither = left.minus(source.slots());
             SlotSet disputed = claimedByBoth.plus(claimedByNeither);
@@ -132,6 +163,15 @@ final class AtomicSlotMigrationStep implements Step {
                 return left;
             }
             retry(io, deadline, Reason.of(PlanObstacle.OWNERS_DISPUTED, disputed.toString()));
+        }
+    }
+
+    /** A target that hangs in the handover completes it when it wakes up, even after its failover. */
+    private void requireNoSuccessor(NodeReply sourceView) {
+        if (context.isReplaced(
+                whole.target(), ClusterNodesParser.parse(sourceView.text().orElseThrow()))) {
+            throw new RefusedException(
+                    arrivedSlots > 0 ? PlanObstacle.IMPORT_WOKE : PlanObstacle.NO_MASTER_ANY_MORE, whole.target());
         }
     }
 
@@ -221,9 +261,15 @@ final class AtomicSlotMigrationStep implements Step {
     /** Finds why the task failed, also asking the other end. Returns a transient reason, and throws {@link RefusedException} for any other. */
     private Reason whyFailed(StepIo io, ServerTask ours) {
         Optional<ServerTask> theirs = named(ServerTask.list(io.ask(move.otherNode(), move.poll())), ours.name());
-        Stream<Reason> more = theirs.filter(task -> !task.message().equals(ours.message())).stream()
-                .map(task -> Reason.of(
-                        PlanObstacle.NODE_SAYS, move.otherNode(), Reason.of(PlanObstacle.SAID, task.message())));
+        Stream<Reason> more =
+                theirs
+                        .filter(task ->
+                                !task.message().isEmpty() && !task.message().equals(ours.message()))
+                        .stream()
+                        .map(task -> Reason.of(
+                                PlanObstacle.NODE_SAYS,
+                                move.otherNode(),
+                                Reason.of(PlanObstacle.SAID, task.message())));
         Reason words = Reason.of(
                 PlanObstacle.MIGRATION_GIVEN_UP,
                 Stream.concat(Stream.of(Reason.of(PlanObstacle.SAID, ours.message())), more)
@@ -241,6 +287,8 @@ final class AtomicSlotMigrationStep implements Step {
     private void retry(StepIo io, Deadline deadline, Reason complaint) {
         if (starts >= MAX_STARTS) {
             throw new RefusedException(PlanObstacle.ATTEMPTS, complaint, starts);
+        } else if (isGivenUp(whole.source()) || isGivenUp(whole.target())) {
+            throw new RefusedException(complaint);
         } else if (mayBeRunning && !deadline.isOver()) {
             io.sleepThroughStop(StepIo.POLL_INTERVAL);
         } else {

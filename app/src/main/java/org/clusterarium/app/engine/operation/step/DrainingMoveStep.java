@@ -10,7 +10,6 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.RolePin;
-import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -70,7 +69,7 @@ final class DrainingMoveStep implements Step {
         target.slots = target.slots.plus(move.slots());
         CompletableFuture<Void> ended = new CompletableFuture<>();
         source.departures.add(ended);
-        context.sources.watch(context, move, ended);
+        context.hangs.watch(context, move, ended);
         boolean drains = source.slots.isEmpty();
 
         try {
@@ -78,7 +77,7 @@ final class DrainingMoveStep implements Step {
                 pinAll(io);
             }
             verifiedMove.run(io);
-            silent.forEach(node -> doubt(io, PlanObstacle.NOT_PINNED, node));
+            silent.forEach(node -> io.progress().doubt(PlanObstacle.NOT_PINNED, node));
         } finally {
             ended.complete(null);
             if (drains) {
@@ -106,13 +105,6 @@ final class DrainingMoveStep implements Step {
                 .forEach(silent::add);
     }
 
-    private static void doubt(StepIo io, PlanObstacle what, NodeId node) {
-        StepProgress progress = io.progress();
-        progress.verifications = Stream.concat(
-                        progress.verifications.stream(), Stream.of(Verification.unverified(what, node)))
-                .toList();
-    }
-
     private void pin(StepIo io, NodeId node) {
         NodeReply reply = io.ask(node, setting(node).question());
         if (!reply.answered() && node.equals(move.source())) {
@@ -133,7 +125,7 @@ final class DrainingMoveStep implements Step {
         for (NodeId node : shard()) {
             NodeReply view = isDrained ? awaitDrained(io, node, deadline) : view(io, node);
             if (isDrained && showsOtherShard(view) && !getsAnotherRole(node)) {
-                doubt(io, PlanObstacle.FOLLOWS_RECEIVER, node);
+                io.progress().doubt(PlanObstacle.FOLLOWS_RECEIVER, node);
             }
             boolean isSafe = isDrained ? showsDrained(view) : view.answered();
             if (pinned.contains(node) && (hasEnded(view) || isSafe && release(io, node))) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -20,6 +21,7 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /** Sends the commands of a {@link SlotMigrationPipeline}, and hands the replies back to it. Belongs to the thread of the runner. */
@@ -27,6 +29,9 @@ final class PipelineDriver implements StepIo.Machine {
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long MAX_PAUSE_MILLIS = 2_000;
     private static final int MAX_DOUBLINGS = 5;
+
+    /** A replica waits at least this long before it asks for votes. So no automatic failover fits into a shorter wave. */
+    private static final long ELECTION_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final StepContext context;
     private final SlotMove move;
@@ -40,6 +45,8 @@ final class PipelineDriver implements StepIo.Machine {
 
     private long keysAtLastCheck;
     private boolean isChecking;
+    private long waveBeganNanos;
+    private boolean isSourceChecked;
 
     /** Groups the requests that are sent together: same node, same attempt number. */
     private record Envelope(NodeId node, int attempt) {}
@@ -55,12 +62,12 @@ final class PipelineDriver implements StepIo.Machine {
 
     @Override
     public boolean send() {
-        if (awaitsEvictionCheck()) {
+        if (awaitsEvictionCheck() || awaitsSourceCheck()) {
             return false;
         }
         MigrateQueue queue = context.queue(move.source());
         Map<Envelope, List<Request>> envelopes = new LinkedHashMap<>();
-        for (Request request : pipeline.take(queue.size())) {
+        for (Request request : nextWave(queue)) {
             if (request.keys().isEmpty()) {
                 envelopes
                         .computeIfAbsent(new Envelope(request.node(), request.attempt()), first -> new ArrayList<>())
@@ -73,6 +80,45 @@ final class PipelineDriver implements StepIo.Machine {
         progress.doneSlots = slotsBefore + pipeline.doneSlots();
         progress.movedKeys = keysBefore + pipeline.movedKeys();
         return pipeline.isFinished();
+    }
+
+    private List<Request> nextWave(MigrateQueue queue) {
+        List<Request> wave = pipeline.take(queue.size());
+        if (!wave.isEmpty()) {
+            waveBeganNanos = context.time().nanoTime();
+            isSourceChecked = false;
+        }
+        return wave;
+    }
+
+    /** A successor of the source serves the slots that the source has emptied. If the target took them now, the writes to that successor would be lost. */
+    private boolean awaitsSourceCheck() {
+        boolean isDue = !isSourceChecked && context.time().nanoTime() - waveBeganNanos > ELECTION_DELAY_NANOS;
+        if (isDue
+                && pipeline.isAboutToAssignSlots()
+                && !context.replicasOf(move.source()).isEmpty()) {
+            isSourceChecked = true;
+            isChecking = true;
+            context.gateway()
+                    .sendAll(context.addressOf(move.target()), List.of(ServerQuery.VIEW))
+                    .thenApply(ServerQuery::views)
+                    .exceptionally(unanswered -> List.of())
+                    .thenAcceptAsync(
+                            views -> {
+                                views.forEach(view -> failIfSourceIsLost(view.topology()));
+                                isChecking = false;
+                            },
+                            context.inbox());
+        }
+        return isChecking;
+    }
+
+    private void failIfSourceIsLost(ClusterTopology view) {
+        if (context.isReplaced(move.source(), view)) {
+            pipeline.failOpenSlots(Reason.of(PlanObstacle.NO_MASTER_ANY_MORE, move.source()));
+        } else if (HangWatch.hasFailed(move.source(), view)) {
+            pipeline.failOpenSlots(Reason.of(PlanObstacle.OWNER_DEAD, move.source()));
+        }
     }
 
     /** An open slot must be completed, so no more are opened until the target has shown that the last keys evicted none. */
@@ -135,7 +181,8 @@ final class PipelineDriver implements StepIo.Machine {
         if (request.node().equals(move.target())) {
             context.queue(move.source()).onReply(move.target(), reply);
         }
-        if (request.node().equals(move.source())) {
+        // a relay can also time out at the target
+        if (request.node().equals(move.source()) && !request.isRelay()) {
             showSilence(reply);
         }
         pipeline.answered(request, reply);

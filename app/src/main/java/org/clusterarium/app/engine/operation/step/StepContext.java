@@ -59,7 +59,7 @@ public final class StepContext {
     /** Masters that only need to be notified of new owners, and timed out once. They learn by gossip, and are not waited for again. */
     final Set<NodeId> silent = new TreeSet<>();
 
-    final SourceWatch sources;
+    final HangWatch hangs;
 
     /** Replicas that did not catch up in time for a check. They are not waited for again. Any thread. */
     final Set<NodeId> behind = ConcurrentHashMap.newKeySet();
@@ -77,14 +77,14 @@ public final class StepContext {
             ServerCapabilities capabilities,
             RunnerOptions options) {
         this.servers = servers;
-        this.sources = new SourceWatch(servers.gateway());
+        this.hangs = new HangWatch(servers.gateway());
         this.plan = plan;
         this.now = now;
         this.capabilities = capabilities;
         this.options = options;
         this.routes = capabilities.routes(now, plan, servers.secrets());
         // the checks wait in threads of their own
-        ServerReader reader = new ServerReader(servers.gateway(), routes, StepTime.REAL);
+        ServerReader reader = new ServerReader(hangs, routes, StepTime.REAL);
         targets = new TargetWatch(
                 reader, this::replicasOf, behind, options.accepted().contains(PlanObstacle.TARGET_EVICTED));
     }
@@ -109,7 +109,7 @@ public final class StepContext {
     }
 
     public ClusterGateway gateway() {
-        return sources;
+        return hangs;
     }
 
     public Plan plan() {
@@ -120,10 +120,10 @@ public final class StepContext {
         return now;
     }
 
-    /** {@link #now}, with the flag FAIL on the sources that hang by now. */
-    public ClusterTopology withFailedSources() {
+    /** {@link #now}, with the flag FAIL on the ends of moves that hang by now. */
+    public ClusterTopology withHungNodes() {
         return now.with(now.nodes().stream()
-                .map(node -> sources.isGivenUp(node.address()) ? node.with(NodeFlag.FAIL, true) : node)
+                .map(node -> hangs.isGivenUp(node.address()) ? node.with(NodeFlag.FAIL, true) : node)
                 .toList());
     }
 
@@ -193,6 +193,13 @@ public final class StepContext {
                 .filter(ClusterNode::isUsable)
                 .map(ClusterNode::id)
                 .toList();
+    }
+
+    /** Whether a fresh view shows a replica of this master as a master. The old one may not know it yet. Any thread. */
+    boolean isReplaced(NodeId master, ClusterTopology view) {
+        return replicasOf(master).stream()
+                .flatMap(replica -> view.node(replica).stream())
+                .anyMatch(node -> node.isMaster() && !node.slots().isEmpty());
     }
 
     StepTime time() {

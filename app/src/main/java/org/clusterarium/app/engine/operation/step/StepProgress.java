@@ -3,10 +3,13 @@ package org.clusterarium.app.engine.operation.step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.NodeId;
 
 /** What a running step has done, checked and noted so far. The step writes it, and the runner reads it while the step waits. */
 public final class StepProgress {
@@ -18,6 +21,7 @@ public final class StepProgress {
     boolean waitsForPerson;
     Optional<Reason> awaited = Optional.empty();
     List<Verification> verifications = List.of();
+    private final List<Verification> doubts = new ArrayList<>();
     final List<MoveCheck> checks = new ArrayList<>();
     final List<OperationEvent> notes = new ArrayList<>();
 
@@ -53,7 +57,12 @@ public final class StepProgress {
 
     /** What the step has checked itself. The runner also reads back the result of each step that moves no slots. */
     public List<Verification> verifications() {
-        return verifications;
+        return Stream.concat(doubts.stream(), verifications.stream()).toList();
+    }
+
+    /** Marks the result as unverified because of a node, whatever the checks find. */
+    void doubt(PlanObstacle why, NodeId node) {
+        doubts.add(Verification.unverified(why, node));
     }
 
     /** The checks that a later attempt should repeat. */

@@ -19,88 +19,95 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.MigrateCommand;
-import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
 
 /**
- * The gateway of one attempt at an operation. It stops waiting for the source of a move that hangs, once the cluster has given it up.
+ * The gateway of one attempt at an operation. It stops waiting for an end of a move that hangs, once the cluster has given it up.
  *
  * <p>A target ignores gossip about slots that it imports, and may serve no key while it assigns them to a failed master.
  * So the move must end without the timeout of each request, and go on with the successor.
  */
-final class SourceWatch implements ClusterGateway {
+final class HangWatch implements ClusterGateway {
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final NodeReply GIVEN_UP = new NodeReply.Unreachable("no answer in time", TroubleKind.NO_ANSWER);
 
     private final ClusterGateway gateway;
-    private final Map<String, Source> sources = new ConcurrentHashMap<>();
+    private final Map<String, Requests> ends = new ConcurrentHashMap<>();
 
-    /** The requests to one source. The threads of the connections change it too. */
-    private static final class Source {
+    /** The requests to one node. The threads of the connections change it too. */
+    private static final class Requests {
         private final Set<CompletionStage<?>> pending = ConcurrentHashMap.newKeySet();
         private volatile boolean hasTimedOut;
         private volatile boolean isGivenUp;
     }
 
-    SourceWatch(ClusterGateway gateway) {
+    HangWatch(ClusterGateway gateway) {
         this.gateway = gateway;
     }
 
-    /** Watches the source of a move until the move has ended. Sends nothing while the source answers. For the runner's thread. */
+    /** Watches both ends of a move until it has ended. Sends nothing while they answer. For the runner's thread. */
     void watch(StepContext context, SlotMove move, Future<?> ended) {
-        Source source = sources.computeIfAbsent(context.addressOf(move.source()).hostAndPort(), first -> new Source());
-        Set<CompletionStage<?>> earlier = Set.copyOf(source.pending);
+        watch(context, move, move.source(), ended);
+        watch(context, move, move.target(), ended);
+    }
+
+    private void watch(StepContext context, SlotMove move, NodeId node, Future<?> ended) {
+        Requests end = ends.computeIfAbsent(context.addressOf(node).hostAndPort(), first -> new Requests());
+        Set<CompletionStage<?>> earlier = Set.copyOf(end.pending);
         Runnable look = () -> {
             if (ended.isDone()) {
                 return;
             }
-            boolean isLate = !Collections.disjoint(earlier, source.pending);
+            boolean isLate = !Collections.disjoint(earlier, end.pending);
             CompletionStage<?> judged =
-                    isLate ? askTarget(context, move, source) : CompletableFuture.completedStage(null);
-            judged.thenRunAsync(() -> watch(context, move, ended), context.inbox());
+                    isLate ? askOtherEnd(context, move, node, end) : CompletableFuture.completedStage(null);
+            judged.thenRunAsync(() -> watch(context, move, node, ended), context.inbox());
         };
         context.time().after(INTERVAL_NANOS, () -> context.inbox().execute(look));
     }
 
-    private CompletionStage<Void> askTarget(StepContext context, SlotMove move, Source source) {
-        return gateway.send(context.addressOf(move.target()), ServerQuery.VIEW).thenAccept(reply -> {
+    private CompletionStage<Void> askOtherEnd(StepContext context, SlotMove move, NodeId node, Requests end) {
+        boolean isSource = node.equals(move.source());
+        NodeAddress other = context.addressOf(isSource ? move.target() : move.source());
+        return gateway.send(other, ServerQuery.VIEW).thenAccept(reply -> {
             for (NodeView view : ServerQuery.views(List.of(reply))) {
-                boolean hasFailed = view.topology()
-                        .node(move.source())
-                        .filter(node -> node.has(NodeFlag.FAIL))
-                        .isPresent();
                 // without a successor it gets its full time, because it may only be busy with a big key
-                boolean isReplaced = Successor.of(move.source(), context.now(), view.topology())
-                        .isPresent();
-                if (hasFailed && (isReplaced || source.hasTimedOut)) {
-                    source.isGivenUp = true;
-                    gateway.abort(context.addressOf(move.source()));
+                boolean isHopeless = context.isReplaced(node, view.topology()) || isSource && end.hasTimedOut;
+                if (isHopeless && hasFailed(node, view.topology())) {
+                    end.isGivenUp = true;
+                    gateway.abort(context.addressOf(node));
                 }
             }
         });
     }
 
+    static boolean hasFailed(NodeId node, ClusterTopology view) {
+        return view.node(node).filter(entry -> entry.has(NodeFlag.FAIL)).isPresent();
+    }
+
     /** Whether this gateway no longer sends anything to a node. */
     boolean isGivenUp(NodeAddress node) {
-        Source source = sources.get(node.hostAndPort());
-        return source != null && source.isGivenUp;
+        Requests end = ends.get(node.hostAndPort());
+        return end != null && end.isGivenUp;
     }
 
     private CompletionStage<List<NodeReply>> watched(
             NodeAddress node, int replies, Supplier<CompletionStage<List<NodeReply>>> send) {
-        Source source = sources.get(node.hostAndPort());
-        if (source == null) {
+        Requests end = ends.get(node.hostAndPort());
+        if (end == null) {
             return send.get();
-        } else if (source.isGivenUp) {
+        } else if (end.isGivenUp) {
             return CompletableFuture.completedStage(Collections.nCopies(replies, GIVEN_UP));
         }
         CompletionStage<List<NodeReply>> sent = send.get();
-        source.pending.add(sent);
+        end.pending.add(sent);
         return sent.whenComplete((answers, failure) -> {
-            source.pending.remove(sent);
-            source.hasTimedOut = answers != null
+            end.pending.remove(sent);
+            end.hasTimedOut = answers != null
                     && !answers.isEmpty()
                     && answers.getLast() instanceof NodeReply.Unreachable silence
                     && MigrateCommand.isTimeout(silence);
@@ -125,7 +132,7 @@ final class SourceWatch implements ClusterGateway {
 
     @Override
     public CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
-        return watched(relay.source(), 1, () -> gateway.relay(relay));
+        return watched(relay.source(), 1, () -> watched(relay.target(), 1, () -> gateway.relay(relay)));
     }
 
     @Override

@@ -1,0 +1,75 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The target of an atomic migration hangs before or in the handover: findings/woken-target-of-an-atomic-migration-takes-slots-with-old-keys.sh. */
+@Tag("slow")
+class HangingImportTest {
+    private static final String KEY = "{06S}";
+
+    @ParameterizedTest
+    @CsvSource({"REDIS_8_8,wait-rdbchannel", "REDIS_8_8,stream-eof", "VALKEY_9,failover-granted"})
+    void theSuccessorGetsTheSlotAndTheUserIsToldToKillTheOldTarget(
+            TestServer server, String state, @TempDir Path folder) {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(server, 3, 3, "--cluster-node-timeout", "3000")) {
+            cluster.send(0, "SET", KEY, "value");
+            String target = cluster.addresses().get(1).hostAndPort();
+            CompletableFuture<Void> hang = CompletableFuture.runAsync(
+                    () -> Await.until(
+                            "the migration is at " + state,
+                            () -> takeTurns(cluster, server).contains(state)),
+                    Thread::startVirtualThread);
+
+            int exit = commands.execute(
+                    "cluster",
+                    "reshard",
+                    target,
+                    "--slot-ranges",
+                    "0",
+                    "--to",
+                    target,
+                    "--timeout",
+                    "3600000",
+                    "--yes");
+
+            hang.join();
+            cluster.server(1).kill();
+            assertThat(exit).as(commands.said()).isZero();
+            assertThat(commands.said())
+                    .contains("1 slot moved", "If it still hangs, kill it")
+                    .doesNotContain("[OK]");
+            assertThat(cluster.server(4).ask("GET", KEY)).isEqualTo("value");
+        }
+    }
+
+    /** Lets the target run alone, then the source. Returns the fields of the source's tasks. */
+    private static List<String> takeTurns(TestDeployment cluster, TestServer server) {
+        cluster.server(0).pause();
+        cluster.server(1).resume();
+        cluster.send(1, "PING");
+        cluster.server(1).pause();
+        cluster.server(0).resume();
+        cluster.send(0, "PING");
+        NodeReply tasks = server == TestServer.VALKEY_9
+                ? cluster.send(0, "CLUSTER", "GETSLOTMIGRATIONS")
+                : cluster.send(0, "CLUSTER", "MIGRATION", "STATUS", "ALL");
+        return tasks.items().stream()
+                .flatMap(task -> task.items().stream())
+                .flatMap(field -> field.text().stream())
+                .toList();
+    }
+}
