@@ -408,8 +408,7 @@ public enum PlanObstacle {
             "{0} did not answer, and may follow the receiver when it returns. A failover during that sync can lose all keys there"),
     FOLLOWS_RECEIVER("{0} now follows the receiver. Until its sync ends, a failover can lose all keys there"),
     REPLICA_NOT_MOVED("{0} was down, and did not become a replica of {1}"),
-    SERVED_HALF_MOVED(
-            "{0} took over half-moved slots, and did not know of the moved keys. Writes may have replaced them, and deleted keys may be back"),
+    SERVED_HALF_MOVED("{0} took over half-moved slots. Writes to them may be lost, and deleted keys may be back"),
     IMPORT_MAY_WAKE(
             "{0} hung during its import. If it still hangs, kill it: when it wakes up, it can take the slots with old keys"),
     IMPORT_WOKE("{0} took the slots although its replica had replaced it. Writes to them may be lost"),

@@ -2,13 +2,16 @@ package org.clusterarium.views.moment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.RecordedDeployment;
+import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.SampleSimulation;
 import org.junit.jupiter.api.Test;
 
 class MomentViewModelTest {
@@ -114,5 +117,17 @@ class MomentViewModelTest {
 
         assertThat(moment.snapshot().get()).isEqualTo(DeploymentSnapshot.EMPTY);
         assertThat(moment.timeline()).isEmpty();
+    }
+
+    @Test
+    void explainingLeavesTheClockAloneWhileItHurriesToTheNextMessage() {
+        SampleSimulation simulation = SampleSimulation.at(SampleDeployment.KILL);
+        moment.deployment().set(Optional.of(simulation));
+        moment.explain((timeline, micros) -> List.of());
+        moment.advance(clock -> clock.run(SimulationClock.AS_FAST_AS_POSSIBLE));
+
+        moment.pulse(16_000);
+
+        assertThat(simulation.speed()).isEqualTo(SimulationClock.AS_FAST_AS_POSSIBLE);
     }
 }

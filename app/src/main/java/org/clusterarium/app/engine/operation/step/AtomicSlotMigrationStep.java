@@ -155,7 +155,7 @@ final class AtomicSlotMigrationStep implements Step {
                 throw new RefusedException(
                         PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
             }
-            requireNoSuccessor(views.getFirst());
+            requireNoSuccessor(io);
             SlotSet claimedByBoth = whole.slots().and(target.slots()).and(source.slots());
             SlotSet claimedByNeither = left.minus(source.slots());
             SlotSet disputed = claimedByBoth.plus(claimedByNeither);
@@ -167,9 +167,11 @@ final class AtomicSlotMigrationStep implements Step {
     }
 
     /** A target that hangs in the handover completes it when it wakes up, even after its failover. */
-    private void requireNoSuccessor(NodeReply sourceView) {
-        if (context.isReplaced(
-                whole.target(), ClusterNodesParser.parse(sourceView.text().orElseThrow()))) {
+    private void requireNoSuccessor(StepIo io) {
+        // ask again: the source's last view can be as old as the wait for the target
+        if (!context.replicasOf(whole.target()).isEmpty()
+                && io.views(List.of(context.addressOf(whole.source()))).stream()
+                        .anyMatch(view -> context.isReplaced(whole.target(), view.topology()))) {
             throw new RefusedException(
                     arrivedSlots > 0 ? PlanObstacle.IMPORT_WOKE : PlanObstacle.NO_MASTER_ANY_MORE, whole.target());
         }

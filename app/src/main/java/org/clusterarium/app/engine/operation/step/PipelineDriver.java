@@ -30,9 +30,6 @@ final class PipelineDriver implements StepIo.Machine {
     private static final long MAX_PAUSE_MILLIS = 2_000;
     private static final int MAX_DOUBLINGS = 5;
 
-    /** A replica waits at least this long before it asks for votes. So no automatic failover fits into a shorter wave. */
-    private static final long ELECTION_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
     private final StepContext context;
     private final SlotMove move;
     private final SlotMigrationPipeline pipeline;
@@ -45,7 +42,7 @@ final class PipelineDriver implements StepIo.Machine {
 
     private long keysAtLastCheck;
     private boolean isChecking;
-    private long waveBeganNanos;
+
     private boolean isSourceChecked;
 
     /** Groups the requests that are sent together: same node, same attempt number. */
@@ -85,7 +82,7 @@ final class PipelineDriver implements StepIo.Machine {
     private List<Request> nextWave(MigrateQueue queue) {
         List<Request> wave = pipeline.take(queue.size());
         if (!wave.isEmpty()) {
-            waveBeganNanos = context.time().nanoTime();
+
             isSourceChecked = false;
         }
         return wave;
@@ -93,8 +90,7 @@ final class PipelineDriver implements StepIo.Machine {
 
     /** A successor of the source serves the slots that the source has emptied. If the target took them now, the writes to that successor would be lost. */
     private boolean awaitsSourceCheck() {
-        boolean isDue = !isSourceChecked && context.time().nanoTime() - waveBeganNanos > ELECTION_DELAY_NANOS;
-        if (isDue
+        if (!isSourceChecked
                 && pipeline.isAboutToAssignSlots()
                 && !context.replicasOf(move.source()).isEmpty()) {
             isSourceChecked = true;
