@@ -60,7 +60,7 @@ public final class StepProgress {
         return Stream.concat(doubts.stream(), verifications.stream()).toList();
     }
 
-    /** Marks the result as unverified because of a node, whatever the checks find. */
+    /** Marks the result as unverified because of a node, even if all checks pass. */
     void doubt(PlanObstacle why, NodeId node) {
         doubts.add(Verification.unverified(why, node));
     }
