@@ -39,6 +39,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /** The state and services that the steps of an operation share until it stops. The preflight checks use it too. Not thread-safe. */
 public final class StepContext {
@@ -199,7 +200,15 @@ public final class StepContext {
     boolean isReplaced(NodeId master, ClusterTopology view) {
         return replicasOf(master).stream()
                 .flatMap(replica -> view.node(replica).stream())
-                .anyMatch(node -> node.isMaster() && !node.slots().isEmpty());
+                .anyMatch(node -> node.isMaster() && hasUnplannedSlots(node));
+    }
+
+    /** A rollback can make a replica a master again, and give it slots. That is no failover. */
+    private boolean hasUnplannedSlots(ClusterNode node) {
+        SlotSet planned = SlotSet.union(plan.moves().stream()
+                .filter(move -> move.target().equals(node.id()))
+                .map(SlotMove::slots));
+        return !node.slots().minus(planned).isEmpty();
     }
 
     StepTime time() {
