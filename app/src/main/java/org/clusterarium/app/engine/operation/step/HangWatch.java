@@ -49,7 +49,7 @@ final class HangWatch implements ClusterGateway {
         this.gateway = gateway;
     }
 
-    /** Watches both ends of a move until it has ended. Sends nothing while they answer. For the runner's thread. */
+    /** Watches both ends of a move until it has ended. Asks only when a reply is late. For the runner's thread. */
     void watch(StepContext context, SlotMove move, Future<?> ended) {
         watch(context, move, move.source(), ended);
         watch(context, move, move.target(), ended);
@@ -89,7 +89,7 @@ final class HangWatch implements ClusterGateway {
         return view.node(node).filter(entry -> entry.has(NodeFlag.FAIL)).isPresent();
     }
 
-    /** Whether this gateway no longer sends anything to a node. */
+    /** Whether this gateway no longer waits for a node. */
     boolean isGivenUp(NodeAddress node) {
         Requests end = ends.get(node.hostAndPort());
         return end != null && end.isGivenUp;

@@ -43,6 +43,7 @@ final class PipelineDriver implements StepIo.Machine {
     private long keysAtLastCheck;
     private boolean isChecking;
 
+    /** Whether the source was checked since the last wave. */
     private boolean isSourceChecked;
 
     /** Groups the requests that are sent together: same node, same attempt number. */
@@ -82,7 +83,6 @@ final class PipelineDriver implements StepIo.Machine {
     private List<Request> nextWave(MigrateQueue queue) {
         List<Request> wave = pipeline.take(queue.size());
         if (!wave.isEmpty()) {
-
             isSourceChecked = false;
         }
         return wave;
