@@ -378,6 +378,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record DifferingCopiesDeleted(NodeId node, NodeId owner) implements Risk {}
 
+    /** A repair brings keys from this node to the owners of their slots. No server tells whether clients have deleted them there. */
+    @WireName("DeletedKeysReturn")
+    @Rated(Level.MEDIUM)
+    record DeletedKeysReturn(NodeId node) implements Risk {}
+
     /** The master needs a password, but a plan holds no secrets. A Sentinel that begins to watch it under this name considers it down. */
     @WireName("SentinelLacksPassword")
     @Rated(Level.MEDIUM)

@@ -239,6 +239,8 @@ final class RiskAssessor {
             case PlanStep.CloseSlots close ->
                 lostTargets(close.node(), close.slots())
                         .forEach((target, slots) -> risks.add(new Risk.MovedKeysGivenUp(target, slots)));
+            case PlanStep.MoveKeys keys
+            when plan.kind() == PlanKind.FIX -> addOnce(new Risk.DeletedKeysReturn(keys.source()));
             case PlanStep.DeleteCopies copies
             when copies.differing() -> risks.add(new Risk.DifferingCopiesDeleted(copies.node(), copies.owner()));
             case PlanStep.MoveSlots moved when plan.kind() != PlanKind.UNDO -> assess(moved);
@@ -250,10 +252,7 @@ final class RiskAssessor {
                         new SuccessorRisks(picture, failover.master(), failover.replica()).assess(failover.mode()));
             }
             case SentinelStep other ->
-                new SentinelRisks(plan, picture)
-                        .of(other).stream()
-                                .filter(risk -> !risks.contains(risk))
-                                .forEach(risks::add);
+                new SentinelRisks(plan, picture).of(other).forEach(this::addOnce);
             case PlanStep.Configure set
             when plan.kind() == PlanKind.CONFIGURE ->
                 recordCheck(RiskCheck.SETTINGS, SettingRisks.examines(set, plan, picture));
@@ -304,7 +303,13 @@ final class RiskAssessor {
         boolean isBroken = now.node(move.target()).stream()
                 .flatMap(target -> target.openSlots().stream())
                 .anyMatch(open -> left.contains(open.slot()) && now.hasLostPeer(open));
-        if (isBroken && !risks.contains(risk)) {
+        if (isBroken) {
+            addOnce(risk);
+        }
+    }
+
+    private void addOnce(Risk risk) {
+        if (!risks.contains(risk)) {
             risks.add(risk);
         }
     }

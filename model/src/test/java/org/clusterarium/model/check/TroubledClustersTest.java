@@ -343,6 +343,9 @@ class TroubledClustersTest {
                         new PlanStep.MoveKeys(id(4), id(0), slotsOf(0)),
                         new PlanStep.MoveKeys(id(4), id(2), slotsOf(2)))
                 .noneMatch(PlanStep.DeleteCopies.class::isInstance);
+        assertThat(PlanPreview.of(fix(closed), ClusterPicture.of(failedOver), MoveRates.DEFAULT)
+                        .risks())
+                .containsOnlyOnce(new Risk.DeletedKeysReturn(id(4)));
         assertThat(FixPlanner.plan(new FixRequest(closed, SlotHoldings.NONE, Set.of(FixOption.DELETE_DIFFERING_COPIES)))
                         .plan()
                         .steps())

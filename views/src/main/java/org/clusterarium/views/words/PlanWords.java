@@ -238,6 +238,7 @@ public final class PlanWords {
             case Risk.SentinelKeepsMaster(var sentinel, var master) -> of(nameAt(sentinel), master);
             case Risk.MasterLeftBehind(var old, var master, var oldKeys, var keys) -> of(old, master, oldKeys, keys);
             case Risk.SentinelsStartAnew(var master, var name) -> of(master, name);
+            case Risk.DeletedKeysReturn(var node) -> of(node);
             case Risk.DifferingCopiesDeleted(var node, var owner) -> of(node, owner);
             case Risk.SuccessorInferred(var successor, var target) -> of(successor, target);
             case Risk.Irreversible(PlanStep.Forget forget) -> of(forget.node());

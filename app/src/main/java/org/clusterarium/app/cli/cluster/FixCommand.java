@@ -54,7 +54,7 @@ public final class FixCommand extends OperationCommand.Throttled {
     @Option(
             names = "--bring-back-keys",
             description =
-                    "Move keys from wrong nodes to the owner of their slot if it lacks them. A client may have deleted them there.")
+                    "Move keys from wrong nodes to the owner of their slot if it lacks them. A client may have deleted them there. Keys that Redis hides move without this option, because a restart would delete them.")
     private boolean bringBackKeys;
 
     @Option(

@@ -159,8 +159,13 @@ class OddClustersTest {
                     .contains("[OK]", "holds 2 keys of slot 7", both, "--bring-back-keys", "--delete-differing-copies");
             assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "" + slot)).isEqualTo(new NodeReply.Int(2));
         }
+        cluster.send(1, "CLUSTER", "SETSLOT", "" + slot, "IMPORTING", owner);
+        cluster.send(1, "ASKING");
+        cluster.send(1, "SET", same, "old");
+        cluster.send(1, "CLUSTER", "SETSLOT", "" + slot, "STABLE");
         assertThat(commands.execute("cluster", "fix", seed, "--bring-back-keys", "--yes"))
                 .isEqualTo(1);
+        assertThat(commands.said()).contains("1 key brought, 1 key already there", "deleted meanwhile");
         assertThat(text(cluster.send(0, "GET", only))).isEqualTo("old");
         assertThat(commands.said()).contains("holds one key of slot 7");
         succeed("cluster", "fix", seed, "--delete-differing-copies", "--yes");

@@ -65,7 +65,11 @@ final class MoveKeysStep implements Step {
             }
             case TRY_AGAIN, NO_REPLY -> strays.retry(Reason.fromReply(reply));
             default -> {
-                io.progress().movedKeys += keys.size();
+                if (options.isEmpty()) {
+                    io.progress().movedKeys += keys.size();
+                } else {
+                    io.progress().foundKeys += keys.size();
+                }
                 strays.noteProgress();
             }
         }
@@ -74,18 +78,22 @@ final class MoveKeysStep implements Step {
     /** Sends keys again with REPLACE if the owner has the same value. Keys with another value stay on the source. */
     private void replaceSame(StepIo io, MisplacedKeys strays, List<byte[]> keys) {
         List<byte[]> same = new ArrayList<>();
-        boolean anyStays = false;
+        boolean anyIsSettled = false;
         for (MisplacedKeys.Values values : strays.dump(keys)) {
             if (values.areSame()) {
                 same.add(values.key());
+            } else if (values.atNode() instanceof NodeReply.Nil && values.atOwner() instanceof NodeReply.Text) {
+                // MIGRATE moves the other keys of a batch before it reports BUSYKEY
+                io.progress().movedKeys++;
+                anyIsSettled = true;
             } else if (values.atOwner() instanceof NodeReply.Text) {
                 strays.keep(values.key());
-                anyStays = true;
+                anyIsSettled = true;
             }
         }
         if (!same.isEmpty()) {
             migrate(io, strays, same, List.of("REPLACE"));
-        } else if (!anyStays) {
+        } else if (!anyIsSettled) {
             strays.retry(Reason.of(PlanObstacle.NOT_COMPARABLE));
         }
     }
