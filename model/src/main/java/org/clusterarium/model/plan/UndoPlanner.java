@@ -51,14 +51,24 @@ public final class UndoPlanner {
     /** Plans the undo of only those steps that were done. See {@link #undo(Plan, ClusterTopology)}. */
     public static Undo undo(Plan plan, ClusterTopology before, List<PlanStep> done) {
         UndoPlanner undo = new UndoPlanner(before);
-        for (int i = done.size() - 1; i >= 0; i--) {
-            if (!isEndedPreference(done.get(i), done)) {
-                undo.reverse(done.get(i), Projection.after(before, plan, done.subList(0, i)));
+        ClusterTopology after = Projection.after(before, plan, done);
+        boolean hasRestoredRoles =
+                plan.kind() == PlanKind.MAINTENANCE && done.equals(plan.steps()) && undo.hasFirstRoles(after);
+        List<PlanStep> lasting = hasRestoredRoles ? List.of() : done;
+        for (int i = lasting.size() - 1; i >= 0; i--) {
+            if (!isEndedPreference(lasting.get(i), lasting)) {
+                undo.reverse(lasting.get(i), Projection.after(before, plan, lasting.subList(0, i)));
             }
         }
-        ClusterTopology after = Projection.after(before, plan, done);
         Plan back = new Plan(PlanKind.UNDO, DeploymentIdentity.of(after), plan.nodes(), undo.steps);
         return new Undo(back, undo.irreversible);
+    }
+
+    private boolean hasFirstRoles(ClusterTopology after) {
+        return before.nodes().stream()
+                .allMatch(node -> after.node(node.id())
+                        .filter(now -> now.masterId().equals(node.masterId()))
+                        .isPresent());
     }
 
     /** Whether a step gave a replica the best priority or took it back, and both were done. The way back prefers another replica. */

@@ -390,4 +390,13 @@ class OperationTest {
                 .map(node -> new NodeView(node.id(), topology))
                 .toList();
     }
+
+    @Test
+    void onlyAMaintenanceThatLeavesOtherMastersHasSomethingToUndo() {
+        for (boolean failsBack : List.of(true, false)) {
+            Plan plan = MaintenancePlanner.plan(ClusterPicture.of(BEFORE), List.of("10.0.0.0"), failsBack);
+
+            assertThat(UndoPlanner.undo(plan, BEFORE).plan().isEmpty()).isEqualTo(failsBack);
+        }
+    }
 }
