@@ -1,14 +1,18 @@
 package org.clusterarium.model.operation;
 
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
 import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
@@ -107,6 +111,9 @@ public final class SlotMigration {
     /** Whether the target may hold copies that this move has sent before. MIGRATE then uses REPLACE. */
     private boolean mayHaveCopies;
 
+    /** The keys of each database that a MIGRATE has sent before its timeout, and that have not been sent again. */
+    private final Set<Map.Entry<Integer, ByteBuffer>> unconfirmed = new HashSet<>();
+
     private final boolean mayRelay;
     private List<byte[]> listed = List.of();
     /** Number of databases whose key list has arrived in this round. {@code firstError} keeps the first reply that was not a list. */
@@ -167,6 +174,11 @@ public final class SlotMigration {
     /** Whether it failed before it could delete the copies of a relay. The source has kept the slot, and all its keys. */
     boolean hasLeftCopies() {
         return hasLeftCopies;
+    }
+
+    /** Whether the target may have copies of keys that clients have since deleted at the source. */
+    boolean hasUnconfirmedKeys() {
+        return !unconfirmed.isEmpty();
     }
 
     /** Keys that arrived so far. */
@@ -296,6 +308,7 @@ public final class SlotMigration {
 
     private void handleReply(NodeReply answer) {
         Outcome outcome = Outcome.of(answer);
+        trackUnconfirmed(answer, outcome);
         // a source that has lost its last slot may already be a replica, which needs no SETSLOT
         boolean isSourceReplica =
                 phase == Phase.TELL_SOURCE && answer.complaint().contains("SETSLOT only with");
@@ -328,6 +341,23 @@ public final class SlotMigration {
         } else {
             retry(answer, outcome);
         }
+    }
+
+    /** After a timeout the source keeps its keys, but a slow target still stores them. A dead one does not. */
+    private void trackUnconfirmed(NodeReply answer, Outcome outcome) {
+        if (phase == Phase.MIGRATE && outcome == Outcome.TIMED_OUT) {
+            batch().forEach(unconfirmed::add);
+        } else if (phase == Phase.MIGRATE && outcome == Outcome.OK && hasUnconfirmedKeys()) {
+            batch().forEach(unconfirmed::remove);
+        } else if (phase == Phase.CHECK_TARGET
+                && answer instanceof NodeReply.Unreachable lost
+                && lost.kind() == TroubleKind.REFUSED) {
+            unconfirmed.clear();
+        }
+    }
+
+    private Stream<Map.Entry<Integer, ByteBuffer>> batch() {
+        return listed.stream().limit(batchKeyCount).map(key -> Map.entry(database, ByteBuffer.wrap(key)));
     }
 
     private void proceed(NodeReply answer, Outcome outcome) {

@@ -33,6 +33,7 @@ public final class SlotMigrationPipeline {
     private final int window;
     private int doneSlots;
     private long movedKeys;
+    private boolean hasUnconfirmedKeys;
     private boolean stopping;
     /** Whether the target has taken an epoch above the source's for these slots. */
     private boolean isEpochRaised;
@@ -126,6 +127,7 @@ public final class SlotMigrationPipeline {
     }
 
     private void removeIfFinished(SlotMigration move) {
+        hasUnconfirmedKeys |= (move.isDone() || move.failure().isPresent()) && move.hasUnconfirmedKeys();
         if (move.isDone()) {
             open.remove(move.slot());
             doneSlots++;
@@ -161,6 +163,11 @@ public final class SlotMigrationPipeline {
     /** The failed slots that the source has kept whole, and of which the target may still have copies. */
     public SlotSet slotsWithCopies() {
         return SlotSet.ofSlots(withCopies);
+    }
+
+    /** Whether a MIGRATE timed out, and some of its keys were not sent again. If clients deleted them at the source, the target may still have them. */
+    public boolean hasUnconfirmedKeys() {
+        return hasUnconfirmedKeys;
     }
 
     public int doneSlots() {

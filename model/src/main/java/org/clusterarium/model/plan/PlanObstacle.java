@@ -183,7 +183,7 @@ public enum PlanObstacle {
     NO_CLUSTER("These servers are not a cluster: they run without cluster-enabled"),
     FITS_NO_MORE("The plan no longer fits the cluster: {0}. Make a new plan"),
     MASTER_HANGS(
-            "Master {0} does not answer, so a failover would lose writes. Try again when the other nodes report it as failed. Outside a cluster, you can force a takeover"),
+            "Master {0} does not answer, so a failover would lose writes. Try again when the other nodes report it as failed. Outside a cluster, you can force a takeover (--takeover)"),
     OLD_MASTER_LOCKED_OUT(
             "{0} could not log in to {1} after the failover, so it would copy nothing. Set its masterauth first"),
     NO_MEMBER_YET("Only members of the cluster can take slots. Try again in a minute: {0}"),
@@ -409,6 +409,7 @@ public enum PlanObstacle {
     FOLLOWS_RECEIVER("{0} now follows the receiver. Until its sync ends, a failover can lose all keys there"),
     REPLICA_NOT_MOVED("{0} was down, and did not become a replica of {1}"),
     SERVED_HALF_MOVED("{0} took over half-moved slots. Writes to them may be lost, and deleted keys may be back"),
+    KEYS_UNCONFIRMED("{0} did not confirm some keys in time. If clients deleted them meanwhile, they may be back"),
     IMPORT_MAY_WAKE(
             "{0} hung during its import. If it still hangs, kill it: when it wakes up, it can take the slots with old keys"),
     IMPORT_WOKE("{0} took the slots although its replica had replaced it. Writes to them may be lost"),

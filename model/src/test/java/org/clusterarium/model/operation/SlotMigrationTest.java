@@ -352,6 +352,22 @@ class SlotMigrationTest {
         assertThat(move.isComplete()).isTrue();
     }
 
+    @Test
+    void aKeyThatLeavesTheSourceAfterATimeoutStaysUnconfirmed() {
+        SlotMigration move = toMigrate(SlotSituation.FRESH);
+        answer(move, TIMEOUT, OK, keys("b"), OK, keys());
+
+        assertThat(move.hasUnconfirmedKeys()).isTrue();
+    }
+
+    @Test
+    void aKeyThatIsSentAgainAfterATimeoutIsConfirmed() {
+        SlotMigration move = toMigrate(SlotSituation.FRESH);
+        answer(move, TIMEOUT, OK, keys("a"), OK, keys());
+
+        assertThat(move.hasUnconfirmedKeys()).isFalse();
+    }
+
     private static SlotMigration toMigrate(SlotSituation situation) {
         return toMigrate(situation, MoveOptions.DEFAULT);
     }
@@ -387,5 +403,12 @@ class SlotMigrationTest {
 
     private static Request next(SlotMigration move) {
         return move.next(SIZE, false).get(0);
+    }
+
+    private static void answer(SlotMigration move, NodeReply... replies) {
+        for (NodeReply reply : replies) {
+            next(move);
+            move.answered(reply);
+        }
     }
 }

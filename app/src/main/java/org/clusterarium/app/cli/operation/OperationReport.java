@@ -68,8 +68,7 @@ final class OperationReport implements OperationListener {
     private long keys;
     private long foundKeys;
 
-    /** A failover loses replies, and makes some keys move twice. Their count is wrong then. */
-    private boolean hasFailedOver;
+    private boolean spansFailover;
 
     private @Nullable OperationRun currentRun;
     private @Nullable HandOverPrompt prompt;
@@ -127,9 +126,7 @@ final class OperationReport implements OperationListener {
         slots = progress.slots();
         keys = progress.keys();
         foundKeys = progress.count().found();
-        hasFailedOver |= progress.awaited()
-                .filter(why -> why.what() == PlanObstacle.HEIR_NOT_READY)
-                .isPresent();
+        spansFailover = progress.count().spansFailover();
         long now = System.nanoTime();
         if (!progress.waitsForPerson()) {
             progress.awaited().ifPresent(why -> printWaiting(why, now));
@@ -215,7 +212,8 @@ final class OperationReport implements OperationListener {
                     : !state.operation().plan().moves().isEmpty();
             int steps = state.steps(StepStatus.DONE).size();
             String what = moves
-                    ? Counted.of(slots, "slot") + (hasFailedOver ? "" : " with " + Counted.of(keys, "key")) + " moved"
+                    ? Counted.of(slots, "slot")
+                            + (spansFailover || state.isOutdated() ? "" : " with " + Counted.of(keys, "key")) + " moved"
                     : steps + " of "
                             + Counted.of(state.operation().steps().size(), "step") + " done"
                             + (keys > 0 ? ", " + Counted.of(keys, "key") + " brought" : "")

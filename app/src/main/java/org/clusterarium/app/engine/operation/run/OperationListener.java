@@ -50,7 +50,8 @@ public interface OperationListener {
                     new Keys(
                             keys() + earlier.keys(),
                             count.found() + earlier.count().found(),
-                            count.expected()),
+                            count.expected(),
+                            true),
                     travelling,
                     waitsForPerson,
                     awaited);
@@ -73,8 +74,9 @@ public interface OperationListener {
      *
      * @param found keys that were already at their destination
      * @param expected total number of keys to move; 0 if progress is measured in slots
+     * @param spansFailover whether the operation went on after a failover. That loses replies and moves some keys twice, so the counts are inexact
      */
-    record Keys(long moved, long found, long expected) {}
+    record Keys(long moved, long found, long expected, boolean spansFailover) {}
 
     void progressed(Progress progress);
 }

@@ -432,7 +432,7 @@ public final class OperationRunner {
                 slotsMovedEarlier,
                 allSlots,
                 byStep,
-                new OperationListener.Keys(keys, found, expected),
+                new OperationListener.Keys(keys, found, expected, false),
                 travelling,
                 waitsForUser,
                 awaited));

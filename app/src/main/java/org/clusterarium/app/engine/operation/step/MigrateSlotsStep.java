@@ -93,6 +93,9 @@ final class MigrateSlotsStep implements Step {
         requireEmptyTarget(io, moveOptions);
         SlotMigrationPipeline pipeline = pipeline(withOwnCopies(io, moveOptions), openSlots);
         io.drive(new PipelineDriver(io, move, pipeline));
+        if (pipeline.hasUnconfirmedKeys()) {
+            io.progress().doubt(PlanObstacle.KEYS_UNCONFIRMED, move.target());
+        }
         requireComplete(pipeline);
     }
 

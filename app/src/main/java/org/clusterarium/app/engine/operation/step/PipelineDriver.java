@@ -46,6 +46,9 @@ final class PipelineDriver implements StepIo.Machine {
     /** Whether the source was checked since the last wave. */
     private boolean isSourceChecked;
 
+    /** Why the target gave no view for the next wave. Its requests then count as failed attempts, and are not sent. */
+    private Optional<NodeReply> missingView = Optional.empty();
+
     /** Groups the requests that are sent together: same node, same attempt number. */
     private record Envelope(NodeId node, int attempt) {}
 
@@ -75,6 +78,7 @@ final class PipelineDriver implements StepIo.Machine {
             }
         }
         envelopes.forEach(this::sendWithBackoff);
+        missingView = Optional.empty();
         progress.doneSlots = slotsBefore + pipeline.doneSlots();
         progress.movedKeys = keysBefore + pipeline.movedKeys();
         return pipeline.isFinished();
@@ -97,11 +101,13 @@ final class PipelineDriver implements StepIo.Machine {
             isChecking = true;
             context.gateway()
                     .sendAll(context.addressOf(move.target()), List.of(ServerQuery.VIEW))
-                    .thenApply(ServerQuery::views)
-                    .exceptionally(unanswered -> List.of())
+                    .thenApply(List::getFirst)
+                    .exceptionally(unanswered -> NodeReply.Unreachable.CLOSED)
                     .thenAcceptAsync(
-                            views -> {
-                                views.forEach(view -> failIfSourceIsLost(view.topology()));
+                            reply -> {
+                                // a target that hangs would take the slots when it wakes up, even after its failover
+                                missingView = reply.isOk() ? Optional.empty() : Optional.of(reply);
+                                ServerQuery.views(List.of(reply)).forEach(view -> failIfSourceIsLost(view.topology()));
                                 isChecking = false;
                             },
                             context.inbox());
@@ -142,25 +148,28 @@ final class PipelineDriver implements StepIo.Machine {
     }
 
     private void sendWithBackoff(Envelope envelope, List<Request> requests) {
+        Optional<NodeReply> failure = missingView.filter(any -> envelope.node().equals(move.target()));
         if (envelope.attempt() == 0) {
-            sendNow(envelope.node(), requests);
+            sendNow(envelope.node(), requests, failure);
             return;
         }
         long pause = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(MAX_DOUBLINGS, envelope.attempt() - 1));
         context.time()
                 .after(
                         TimeUnit.MILLISECONDS.toNanos(pause),
-                        () -> context.inbox().execute(() -> sendNow(envelope.node(), requests)));
+                        () -> context.inbox().execute(() -> sendNow(envelope.node(), requests, failure)));
     }
 
-    private void sendNow(NodeId node, List<Request> requests) {
+    private void sendNow(NodeId node, List<Request> requests, Optional<NodeReply> failure) {
         List<NodeCommand> commands =
                 ClusterGateway.flat(requests.stream().map(Request::commands).toList());
         // skip another master that has timed out before: it learns the new owner by gossip
         boolean isSkipped = isNeitherSourceNorTarget(node) && context.silent.contains(node);
-        CompletionStage<List<NodeReply>> sent = isSkipped
-                ? CompletableFuture.completedStage(Collections.nCopies(
-                        commands.size(), new NodeReply.Unreachable("it did not answer before", TroubleKind.LOST)))
+        Optional<NodeReply> unsent = isSkipped
+                ? Optional.of(new NodeReply.Unreachable("it did not answer before", TroubleKind.LOST))
+                : failure;
+        CompletionStage<List<NodeReply>> sent = unsent.isPresent()
+                ? CompletableFuture.completedStage(Collections.nCopies(commands.size(), unsent.get()))
                 : context.gateway().sendAll(context.addressOf(node), commands);
         MigrateQueue.replies(requests, sent)
                 .thenAccept(replies -> context.inbox().execute(() -> {

@@ -10,9 +10,11 @@ import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.verify.FormatProbe;
 import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.app.engine.operation.verify.ServerReader;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -157,6 +159,9 @@ final class VerifiedMoveStep implements Step {
         io.progress().checks.add(check);
         List<Verification> evicted = addResults(evictions(io, check));
         addResults(found);
+        if (unfinished.isEmpty() && found.stream().anyMatch(one -> one.outcome() != Verification.Outcome.PASSED)) {
+            requireUndividedShard(io, slots);
+        }
         // an eviction explains missing keys and a full memory, so it is named first
         throwIfFailed(Verification.firstFailure(evicted)
                 .or(() -> unfinished
@@ -165,6 +170,18 @@ final class VerifiedMoveStep implements Step {
                 .or(() -> Verification.firstFailure(found)));
         if (unfinished.isPresent()) {
             throw unfinished.get();
+        }
+    }
+
+    /** A replaced target that wakes up can still take slots. Its shard then has two masters. */
+    private void requireUndividedShard(StepIo io, SlotSet slots) {
+        if (!replicas().isEmpty()
+                && io.views(List.of(context.addressOf(move.source()))).stream()
+                        .map(NodeView::topology)
+                        .anyMatch(view -> context.isReplaced(move.target(), view)
+                                && view.isUsable(move.target())
+                                && !view.slotsOf(move.target()).and(slots).isEmpty())) {
+            throw new RefusedException(PlanObstacle.IMPORT_WOKE, move.target());
         }
     }
 

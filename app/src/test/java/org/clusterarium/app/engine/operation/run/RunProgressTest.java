@@ -151,7 +151,7 @@ class RunProgressTest {
                 found,
                 ALL,
                 Map.of(0, slots + found),
-                new OperationListener.Keys(keys, 0, 0),
+                new OperationListener.Keys(keys, 0, 0, false),
                 0,
                 false,
                 Optional.empty()));

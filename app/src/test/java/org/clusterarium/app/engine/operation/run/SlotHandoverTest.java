@@ -1,0 +1,171 @@
+package org.clusterarium.app.engine.operation.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real servers change, or stop answering, between the MIGRATE of a slot and its handover to the target. */
+@Tag("slow")
+class SlotHandoverTest {
+    /** A key of slot 0. */
+    private static final String KEY = "{06S}";
+
+    @TempDir
+    private Path folder;
+
+    @AutoClose
+    private final TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-node-timeout", "15000");
+
+    /** Sends one command after the other, and lets a test replace each reply or act before it arrives. */
+    private record Tapped(ClusterGateway real, BiFunction<String, Supplier<NodeReply>, NodeReply> tap)
+            implements ClusterGateway {
+        @Override
+        public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
+            String line = node.port() + " "
+                    + IntStream.range(0, command.size()).mapToObj(command::text).collect(Collectors.joining(" "));
+            return CompletableFuture.completedStage(tap.apply(line, () -> real.ask(node, command)));
+        }
+
+        @Override
+        public ConnectionMode mode() {
+            return real.mode();
+        }
+
+        @Override
+        public void close() {
+            real.close();
+        }
+    }
+
+    @Test
+    void aWriteToTheSuccessorOfTheSourceSurvives() throws IOException {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+
+        OperationState end = move((line, send) -> {
+            NodeReply reply = send.get();
+            if (line.contains("GETKEYSINSLOT") && reply.texts().isEmpty() && isFirst.getAndSet(false)) {
+                promote(3);
+                assertThat(cluster.send(3, "SET", "new" + KEY, "written").isOk())
+                        .isTrue();
+            }
+            return reply;
+        });
+
+        assertThat(end.unverifiedReasons()).extracting(Reason::what).contains(PlanObstacle.SERVED_HALF_MOVED);
+        Await.until(
+                "the target serves the write",
+                () -> cluster.send(1, "GET", "new" + KEY).equals(NodeReply.Text.of("written")));
+    }
+
+    @Test
+    void aTargetThatGivesNoViewGetsNoSlot() throws IOException {
+        AtomicBoolean hasKey = new AtomicBoolean();
+
+        OperationState end = move((line, send) -> {
+            hasKey.compareAndSet(false, line.contains(" MIGRATE "));
+            return hasKey.get() && line.equals(port(1) + " CLUSTER NODES")
+                    ? new NodeReply.Error("ERR not now")
+                    : send.get();
+        });
+
+        assertThat(end.phase()).isEqualTo(OperationPhase.FAILED);
+        assertThat(cluster.server(1).ask("CLUSTER", "NODES")).contains("[0-<-");
+    }
+
+    @Test
+    void aKeyThatIsDeletedAfterATimeoutLeavesADoubt() throws IOException {
+        OperationState end = move((line, send) -> {
+            if (!line.contains(" MIGRATE ")) {
+                return send.get();
+            }
+            cluster.send(0, "MIGRATE", "127.0.0.1", port(1), KEY, "0", "5000", "COPY");
+            cluster.send(0, "DEL", KEY);
+            return new NodeReply.Error("IOERR error or timeout reading to target instance");
+        });
+
+        assertThat(cluster.server(1).ask("GET", KEY))
+                .as("the deleted key is back")
+                .isEqualTo("value");
+        assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(PlanObstacle.KEYS_UNCONFIRMED);
+    }
+
+    private String port(int server) {
+        return Integer.toString(cluster.addresses().get(server).port());
+    }
+
+    private NodeId id(int server) {
+        return new NodeId(cluster.server(server).ask("CLUSTER", "MYID"));
+    }
+
+    private void promote(int replica) {
+        cluster.send(replica, "CLUSTER", "FAILOVER");
+        Await.until(
+                "the target knows the new master",
+                () -> !view().slotsOf(id(replica)).isEmpty());
+    }
+
+    private ClusterTopology view() {
+        return ClusterNodesParser.parse(cluster.server(1).ask("CLUSTER", "NODES"));
+    }
+
+    /** Moves the slot of one key from the first master to the second. */
+    private OperationState move(BiFunction<String, Supplier<NodeReply>, NodeReply> tap) throws IOException {
+        cluster.send(0, "SET", KEY, "value");
+        Await.until(
+                "the replica is known and has the key",
+                () -> !view().replicasOf(id(0)).isEmpty()
+                        && cluster.send(3, "DBSIZE").equals(new NodeReply.Int(1)));
+        ClusterTopology now = view();
+        PlanStep step = new PlanStep.MoveSlots(new SlotMove(id(0), id(1), SlotSet.ofSlots(List.of(0))));
+        Plan plan = new Plan(Plan.PlanKind.FIX, DeploymentIdentity.of(now), List.of(), List.of(step));
+        try (ServerGateway real = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+                OperationRun run = OperationRun.begin(
+                        new OperationContext(new Tapped(real, tap), SecretSupplier.NONE, real, folder),
+                        TestOperations.journals(folder),
+                        plan,
+                        now,
+                        RunnerOptions.DEFAULT,
+                        OperationPace.FULL,
+                        OperationListener.NONE)) {
+            return run.run(now);
+        }
+    }
+}
