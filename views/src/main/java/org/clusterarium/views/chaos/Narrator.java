@@ -53,8 +53,23 @@ public final class Narrator {
                         .filter(line -> line.timeMicros() == step.timeMicros())
                         .skip(step.index())
                         .findFirst())
-                .map(line -> say(line.sentence()))
+                .map(line -> say(asKnownThen(timeline, line)))
                 .or(() -> keys.write(timeline, nowMicros));
+    }
+
+    /** A sentence joins the same step of several nodes. The picture rests at the first of them, so the later ones must not be named yet. */
+    private StorySentence asKnownThen(Timeline timeline, Line line) {
+        StorySentence whole = line.sentence();
+        return stories
+                .sentences(
+                        FailoverStory.whole(timeline, line.timeMicros()),
+                        timeline.snapshotAt(timeline.endMicros()),
+                        timeline)
+                .stream()
+                .filter(then -> then.sinceFaultMicros() == whole.sinceFaultMicros()
+                        && then.why().equals(whole.why()))
+                .findFirst()
+                .orElse(whole);
     }
 
     String fullStop() {
@@ -86,7 +101,7 @@ public final class Narrator {
         DeploymentSnapshot last = timeline.snapshotAt(timeline.endMicros());
         for (FailoverStory one : allStories) {
             for (StorySentence sentence : stories.sentences(Optional.of(one), last, timeline)) {
-                long shown = shownMicros(timeline, one.startMicros() + sentence.sinceFaultMicros(), sentence.kind());
+                long shown = shownMicros(timeline, one.startMicros() + sentence.sinceFaultMicros(), sentence);
                 long notBeforePrevious = lines.isEmpty()
                         ? shown
                         : Math.max(shown, lines.getLast().timeMicros());
@@ -98,8 +113,10 @@ public final class Narrator {
                 .toList();
     }
 
-    private static long shownMicros(Timeline timeline, long micros, StoryKind kind) {
-        if (!SEEN_BY_POLLING.contains(kind)) {
+    private static long shownMicros(Timeline timeline, long micros, StorySentence sentence) {
+        // a Sentinel tells of a promotion or a return before a poll shows it
+        boolean isRecovery = sentence.kind() == StoryKind.SENTINEL_EVENT && sentence.mood() == StorySentence.Mood.GOOD;
+        if (!SEEN_BY_POLLING.contains(sentence.kind()) && !isRecovery) {
             return micros;
         }
         return ShownMoments.nextPoll(timeline, micros, POLL_MICROS)

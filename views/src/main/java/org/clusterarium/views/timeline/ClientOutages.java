@@ -38,23 +38,18 @@ final class ClientOutages {
         for (Phase outage : merge(interruptions, phases.getFirst().toMicros(), end)) {
             all = Outages.cover(all, outage, (phase, micros) -> hides(outage, phase, micros));
         }
-        return withEarlyRefusals(all);
+        return joined(all);
     }
 
-    /** The client is refused a moment before a poll tells why. That is one outage, in which reads may be served. */
-    private static List<Phase> withEarlyRefusals(List<Phase> phases) {
+    /** Joins the parts of one outage. The client is refused a moment before a poll tells why, and reads may be served in that moment. */
+    private static List<Phase> joined(List<Phase> phases) {
         List<Phase> all = new ArrayList<>(phases);
         for (int i = all.size() - 2; i > 0; i--) {
             Phase early = all.get(i);
-            if (early.kind() == Kind.UNSERVED
-                    && early.micros() < CLIENT_LAG_MICROS
-                    && all.get(i + 1).kind() == Kind.REFUSED) {
-                all.set(
-                        i,
-                        new Phase(
-                                Kind.REFUSED,
-                                early.fromMicros(),
-                                all.remove(i + 1).toMicros()));
+            Kind next = all.get(i + 1).kind();
+            boolean goesOn = next == Kind.UNSERVED || next == Kind.REFUSED && early.micros() < CLIENT_LAG_MICROS;
+            if (early.kind() == Kind.UNSERVED && goesOn) {
+                all.set(i, new Phase(next, early.fromMicros(), all.remove(i + 1).toMicros()));
             }
         }
         return all;

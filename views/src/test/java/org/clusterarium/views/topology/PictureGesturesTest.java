@@ -132,4 +132,13 @@ class PictureGesturesTest {
         assertThat(operations.staged().staged().get().orElseThrow().plan().steps())
                 .contains(new PlanStep.Replicate(HOST03_6382, HOST02_6381));
     }
+
+    @Test
+    void aShortWayAlongTheBarKeepsTheSelectedSlots() {
+        drag(slot(1_000), slot(4_000));
+        drag(slot(2_000), slot(2_000).add(20, 0), node(HOST03_6381));
+
+        assertThat(planned())
+                .containsExactly(new SlotMove(HOST01_6381, HOST03_6381, SlotSet.of(new SlotRange(1_000, 4_000))));
+    }
 }
