@@ -23,9 +23,6 @@ final class PictureGestures {
     private static final double MAX_SLOPE_ALONG = 1.0 / 6;
 
     private static final double MIN_ALONG = 14;
-    /** A press on selected slots most likely picks them up, so only a longer way selects anew. */
-    private static final double MIN_ALONG_IN_SELECTION = 60;
-
     private static final double BELOW_BAR = 12;
 
     private enum Phase {
@@ -90,7 +87,7 @@ final class PictureGestures {
         if (phase == Phase.PRESSED && Math.hypot(x - fromX, y - fromY) >= MIN_DRAG) {
             if (anchorSlot < 0 || isBelowBar) {
                 carry(pickedUp(scene));
-            } else if (Math.abs(x - fromX) >= minAlong() && isAlong(x, y)) {
+            } else if (Math.abs(x - fromX) >= MIN_ALONG && isAlong(x, y)) {
                 phase = Phase.SELECTS;
             }
         }
@@ -115,10 +112,6 @@ final class PictureGestures {
         if (hasLeftBar) {
             carry(Optional.of(new DragContent.Slots(rangeBeforeTurn)));
         }
-    }
-
-    private double minAlong() {
-        return selection.slots().get().contains(anchorSlot) ? MIN_ALONG_IN_SELECTION : MIN_ALONG;
     }
 
     private boolean isAlong(double x, double y) {
