@@ -30,7 +30,7 @@ public sealed interface OperationEvent {
      *
      * @param returned whether it had been restarted and accepted by then
      * @param runId of its process
-     * @param version product and number, such as {@code redis 7.0.15}
+     * @param version product and number, such as {@code redis 7.0.15}; empty for a Sentinel, which has no data to compare
      * @param keys of all databases
      * @param settings answers of CONFIG GET as {@link RestartCheck#text} writes them; never secrets
      */

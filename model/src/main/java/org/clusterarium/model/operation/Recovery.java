@@ -60,6 +60,14 @@ public record Recovery(
         return new RefusedException("There is no way back yet: " + reason.text(), reason);
     }
 
+    /** Names slots of an unfinished move that a third master owns now. No resume can get past them. */
+    public Optional<Reason> takenSlots() {
+        return steps.stream()
+                .flatMap(step -> step.reason().stream())
+                .filter(why -> why.what() == PlanObstacle.SLOTS_TAKEN)
+                .findFirst();
+    }
+
     public boolean canResume() {
         return steps.stream().noneMatch(step -> step.verdict() == StepAdvice.Verdict.BLOCKED);
     }

@@ -111,6 +111,7 @@ public record RestartCheck(List<Noted> notes, String version) {
         notes.forEach(note -> latest.put(note.node(), note));
         latest.remove(now.node());
         return latest.values().stream()
+                .filter(other -> !other.version().isEmpty())
                 .filter(other -> RdbVersions.excludes(now.version(), other.version(), RdbVersions::canFollow))
                 .limit(1)
                 .map(other ->

@@ -111,9 +111,10 @@ public final class SlotMigration {
     /** Whether the target may hold copies that this move has sent before. MIGRATE then uses REPLACE. */
     private boolean mayHaveCopies;
 
-    /** The keys of each database that a MIGRATE has sent before its timeout, and that have not been sent again. */
+    /** The keys of each database that a MIGRATE has sent without a confirmation, and that have not been sent again. */
     private final Set<Map.Entry<Integer, ByteBuffer>> unconfirmed = new HashSet<>();
 
+    private final boolean wasFresh;
     private final boolean mayRelay;
     private List<byte[]> listed = List.of();
     /** Number of databases whose key list has arrived in this round. {@code firstError} keeps the first reply that was not a list. */
@@ -135,6 +136,7 @@ public final class SlotMigration {
         this.awaitsBus = ends.awaitsBus();
         // a resumed move finds copies that the one before left behind
         boolean isOpen = situation == SlotSituation.OPEN || situation == SlotSituation.COPYING;
+        wasFresh = situation == SlotSituation.FRESH;
         mayHaveCopies = isOpen && options.ownCopies();
         mayRelay = options.canRelay() && !options.replace() && options.databases() == 1 && !isOpen;
         phase = switch (situation) {
@@ -345,7 +347,9 @@ public final class SlotMigration {
 
     /** After a timeout the source keeps its keys, but a slow target still stores them. A dead one does not. */
     private void trackUnconfirmed(NodeReply answer, Outcome outcome) {
-        if (phase == Phase.MIGRATE && outcome == Outcome.TIMED_OUT) {
+        // the target had no key of a fresh slot: findings/migrate-reports-busykey-for-its-own-copy.sh
+        boolean isRepeated = outcome == Outcome.KEY_EXISTS && wasFresh;
+        if (phase == Phase.MIGRATE && (outcome == Outcome.TIMED_OUT || isRepeated)) {
             batch().forEach(unconfirmed::add);
         } else if (phase == Phase.MIGRATE && outcome == Outcome.OK && hasUnconfirmedKeys()) {
             batch().forEach(unconfirmed::remove);

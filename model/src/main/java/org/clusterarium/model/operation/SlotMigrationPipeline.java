@@ -165,7 +165,7 @@ public final class SlotMigrationPipeline {
         return SlotSet.ofSlots(withCopies);
     }
 
-    /** Whether a MIGRATE timed out, and some of its keys were not sent again. If clients deleted them at the source, the target may still have them. */
+    /** Whether a MIGRATE timed out or lost its connection, and some of its keys were not sent again. If clients deleted them at the source, the target may still have them. */
     public boolean hasUnconfirmedKeys() {
         return hasUnconfirmedKeys;
     }

@@ -469,7 +469,7 @@ public enum PlanObstacle {
     MIGRATION_FORGOTTEN("node {0} no longer knows the migration"),
     NO_SUCH_DATABASE("the last database of {0} has the number {1}, so there is no database {2}"),
     SOURCE_LISTS_NOTHING("the source does not list its keys: {0}"),
-    FOREIGN_KEY("BUSYKEY: the target already has keys of this slot that did not come from this move{0}"),
+    FOREIGN_KEY("BUSYKEY: the target already has keys of this slot, foreign ones or copies of a broken MIGRATE{0}"),
     ONE_IS(" (one is {0})"),
     BUSY_AGAIN("BUSYKEY although replacing"),
     MOVE_TOO_SLOW("IOERR: source and target did not finish in time"),

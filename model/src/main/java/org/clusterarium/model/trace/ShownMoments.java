@@ -145,4 +145,11 @@ public final class ShownMoments {
             default -> false;
         });
     }
+
+    /** Whether a fault or a repair was injected between two moments, both included. */
+    public static boolean hasFault(Timeline timeline, long fromMicros, long toMicros) {
+        return fromMicros <= toMicros
+                && timeline.events(fromMicros, toMicros + 1).stream()
+                        .anyMatch(TraceEvent.FaultInjected.class::isInstance);
+    }
 }

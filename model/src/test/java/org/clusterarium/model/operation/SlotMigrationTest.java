@@ -213,7 +213,7 @@ class SlotMigrationTest {
         silent.answered(BUSY);
         silent.answered(new NodeReply.Error("NOPERM"));
         silent.answered(new NodeReply.Error("NOPERM"));
-        assertThat(silent.failure().orElseThrow().text()).startsWith("BUSYKEY").endsWith("from this move");
+        assertThat(silent.failure().orElseThrow().text()).startsWith("BUSYKEY").endsWith("copies of a broken MIGRATE");
         SlotMigration carriedOn = toMigrate(SlotSituation.OPEN, MoveOptions.DEFAULT.withOwnCopies(true));
         assertThat(words(next(carriedOn))).startsWith("MIGRATE").contains("REPLACE");
         SlotMigration ofSomebody = toMigrate(SlotSituation.OPEN);
@@ -356,6 +356,14 @@ class SlotMigrationTest {
     void aKeyThatLeavesTheSourceAfterATimeoutStaysUnconfirmed() {
         SlotMigration move = toMigrate(SlotSituation.FRESH);
         answer(move, TIMEOUT, OK, keys("b"), OK, keys());
+
+        assertThat(move.hasUnconfirmedKeys()).isTrue();
+    }
+
+    @Test
+    void aClashInAFreshSlotLeavesItsKeysUnconfirmed() {
+        SlotMigration move = toMigrate(SlotSituation.FRESH);
+        answer(move, BUSY);
 
         assertThat(move.hasUnconfirmedKeys()).isTrue();
     }

@@ -94,7 +94,7 @@ final class OperationReport implements OperationListener {
         }
         int exit;
         try (SafeStop ignored = new SafeStop(run::pause, INTERRUPTED)) {
-            exit = printResult(work.run(), run.journal());
+            exit = printResult(work.run(), run.journal(), run.progress().problem());
         }
         return run.state().phase() == OperationPhase.DONE
                         && run.state().operation().plan().mayLeaveStrayKeys()
@@ -196,7 +196,7 @@ final class OperationReport implements OperationListener {
     }
 
     /** Prints the result of the operation. Returns 0 if it is complete, otherwise 1. */
-    private int printResult(OperationState state, Path journal) {
+    private int printResult(OperationState state, Path journal, Optional<Reason> obstacle) {
         if (isTerminal) {
             console.note("");
         }
@@ -235,8 +235,10 @@ final class OperationReport implements OperationListener {
                         .filter(doubt -> doubt.what() == PlanObstacle.IMPORT_MAY_WAKE)
                         .toList());
                 texts(FailoverBlock.warnings(state)).forEach(block -> console.println("[WARNING] " + block + "."));
-                remedies(state).forEach(console::println);
-                console.println(nextSteps(state));
+                obstacle.ifPresentOrElse(
+                        why -> console.println("It cannot go on, because " + names.in(why.text()) + "."),
+                        () -> remedies(state).forEach(console::println));
+                console.println(nextSteps(state, obstacle.isPresent()));
             }
         }
 
@@ -259,11 +261,11 @@ final class OperationReport implements OperationListener {
         return isSaved ? "[OK]" : "[WARNING] Done, not saved:";
     }
 
-    private static String nextSteps(OperationState state) {
+    private static String nextSteps(OperationState state, boolean isBlocked) {
         if (!state.losses().isEmpty()) {
             return "No more keys move. To end the operation, run clusterarium cluster resume HOST:PORT with --leave or --roll-back.";
         }
-        if (state.isOutdated()) {
+        if (isBlocked || state.isOutdated()) {
             return "To end the operation, run clusterarium cluster resume HOST:PORT --leave. When cluster check finds no outage, make a new plan for the rest.";
         }
         if (state.operation().plan().kind() == PlanKind.UNDO && !state.hasChangedNothing()) {
@@ -317,8 +319,9 @@ final class OperationReport implements OperationListener {
     private static Optional<String> advice(Remedy remedy) {
         return switch (remedy) {
             case REPLACE_OR_REMOVE ->
-                Optional.of("Look at these keys. cluster resume --replace lets those of the owner win;"
-                        + " keys that only the target has are served again then.");
+                Optional.of(
+                        "Look at these keys. cluster resume --replace lets those of the owner win;"
+                                + " keys that only the target has are kept, even if clients have deleted them at the owner. A rollback keeps them too.");
             case MORE_MEMORY ->
                 Optional.of("The target is full (maxmemory): give it more memory. Slots that are open are served.");
             case WRITES ->

@@ -367,8 +367,7 @@ class UpgradeTest {
         awaitKeys();
     }
 
-    @Test
-    void sentinelsAreRestartedLastAndOneAfterTheOther() throws IOException {
+    private void startSentinels() throws IOException {
         for (int i = 0; i < 2; i++) {
             Path file = Files.writeString(
                     folder.resolve("sentinel" + i),
@@ -382,6 +381,28 @@ class UpgradeTest {
                 return told.contains("slaves=2,sentinels=2");
             });
         }
+    }
+
+    @Test
+    void aSentinelThatWasRestartedBeforeAResumeCountsAsRestarted() throws IOException {
+        startSentinels();
+        String seed = servers.get(3).address().hostAndPort();
+        Operator first = new Operator(commands::err, question -> {
+            restart(question, NEW);
+            return question.startsWith("5 of 5") ? Operator.LEAVES : "";
+        });
+        commands.execute(first, "cluster", "maintenance", "--node-by-node", "--yes", seed);
+        Operator second = new Operator(commands::err, question -> question.startsWith("5 of 5") ? "" : Operator.LEAVES);
+
+        assertThat(commands.execute(second, "cluster", "resume", seed))
+                .as(commands.said())
+                .isZero();
+        assertThat(second.questions()).hasSize(1);
+    }
+
+    @Test
+    void sentinelsAreRestartedLastAndOneAfterTheOther() throws IOException {
+        startSentinels();
         UnaryOperator<String> right = question -> restart(question, NEW);
         Operator operator = maintain(
                 new ArrayDeque<>(List.of(right, right, right, question -> restart(question, OLD), right, right)));

@@ -356,28 +356,43 @@ public final class OperationRun implements AutoCloseable {
                 progress.attemptEnded();
                 runner = null;
             }
-            return state.phase() == OperationPhase.FAILED
-                    ? resumeAfterFailover(steps.withHungNodes(), steps.capabilities())
-                    : state;
+            return state.phase() == OperationPhase.FAILED ? resumeAfterFailover(steps) : state;
         };
     }
 
     /** After a failure, waits for a failover of a master involved and then resumes. The new master has the slots, and both ends report each slot's state. */
-    private OperationState resumeAfterFailover(ClusterTopology now, ServerCapabilities capabilities)
-            throws IOException {
+    private OperationState resumeAfterFailover(StepContext failed) throws IOException {
         SuccessorWatch watch = new SuccessorWatch(
-                context.gateway(), carriedOut, now, () -> stopWanted, why -> progress.awaits(Optional.of(why)));
+                context.gateway(),
+                carriedOut,
+                failed.withHungNodes(),
+                () -> stopWanted,
+                why -> progress.awaits(Optional.of(why)),
+                this::noteTakenSlots);
         try {
-            Optional<List<NodeView>> views = watch.await(state, capabilities);
+            Optional<List<NodeView>> views = watch.await(state, failed.capabilities());
             if (views.isEmpty()) {
                 return state;
             }
             progress.carryOver();
             return nextAttempt(views.get()).run();
+        } catch (RefusedException refused) {
+            // the old master woke up before its successor could claim its slots, so the first failure stands
+            if (refused.reason().what() == PlanObstacle.LOST_NODE_ANSWERS) {
+                noteTakenSlots(unfinished(failed.now()).views());
+                return state;
+            }
+            throw refused;
         } finally {
             // not earlier: while the next attempt is prepared, the user must see that the plan will go on
             progress.awaits(Optional.empty());
         }
+    }
+
+    private void noteTakenSlots(List<NodeView> views) {
+        problem = views.isEmpty() || state.operation().plan().moves().isEmpty()
+                ? Optional.empty()
+                : recovery(views).takenSlots();
     }
 
     /** Asks for a stop at the next safe point, also while an attempt is being prepared. */

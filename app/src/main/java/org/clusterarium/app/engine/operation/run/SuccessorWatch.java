@@ -33,13 +33,15 @@ import org.clusterarium.model.topology.NodeId;
  * @param now the cluster before the failure
  * @param isStopWanted whether a stop was requested
  * @param listener receives what is waited for
+ * @param onOtherFailure receives the views if no failover explains the failure
  */
 record SuccessorWatch(
         ClusterGateway gateway,
         Map<Integer, PlanStep> steps,
         ClusterTopology now,
         BooleanSupplier isStopWanted,
-        Consumer<Reason> listener) {
+        Consumer<Reason> listener,
+        Consumer<List<NodeView>> onOtherFailure) {
     /** Cap on the node timeout that is used for the wait. With a longer one, a person will have stepped in before the failover. */
     private static final long LONGEST_NODE_TIMEOUT_MILLIS = 30_000;
     /** The time for the votes, which is added to twice the node timeout. */
@@ -55,14 +57,15 @@ record SuccessorWatch(
     Optional<List<NodeView>> await(OperationState state, ServerCapabilities capabilities) throws IOException {
         long timeoutMillis = 2 * nodeTimeoutMillis(state, capabilities) + ELECTION_MILLIS;
         long began = System.nanoTime();
+        List<NodeView> views = List.of();
         try {
             while (!isStopWanted.getAsBoolean()
                     && System.nanoTime() - began < TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
-                List<NodeView> views =
-                        ServerQuery.views(gateway, members(state.operation().plan()));
+                views = ServerQuery.views(gateway, members(state.operation().plan(), views));
                 Optional<Succession> succession =
                         views.isEmpty() ? Optional.empty() : Succession.of(state, steps, views);
                 if (succession.isEmpty()) {
+                    onOtherFailure.accept(views);
                     return Optional.empty();
                 }
                 Optional<NodeId> awaited = succession.get().awaited();
@@ -82,7 +85,7 @@ record SuccessorWatch(
     }
 
     /** The nodes to ask for views: the earlier members, and new nodes that get slots. Without their views the new nodes would count as dead. */
-    private Stream<NodeAddress> members(Plan plan) {
+    private Stream<NodeAddress> members(Plan plan, List<NodeView> lastViews) {
         Stream<NodeAddress> newcomers = steps.values().stream()
                 .flatMap(step -> step instanceof PlanStep.MoveSlots moved
                         ? Stream.of(moved.move().target())
@@ -91,7 +94,17 @@ record SuccessorWatch(
                 .filter(target -> now.node(target).isEmpty())
                 .flatMap(target -> plan.node(target).stream())
                 .map(PlannedNode::address);
-        return Stream.concat(now.nodes().stream().filter(ClusterNode::isUsable).map(ClusterNode::address), newcomers);
+        return Stream.concat(
+                now.nodes().stream()
+                        .filter(node -> node.isUsable() || isBack(node.id(), lastViews))
+                        .map(ClusterNode::address),
+                newcomers);
+    }
+
+    /** A master that hung may have woken up, and later steps can need it. */
+    private static boolean isBack(NodeId node, List<NodeView> views) {
+        return !views.isEmpty()
+                && views.stream().allMatch(view -> view.topology().isUsable(node));
     }
 
     private long nodeTimeoutMillis(OperationState state, ServerCapabilities capabilities) {

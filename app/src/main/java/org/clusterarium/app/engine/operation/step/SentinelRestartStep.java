@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.AddressId;
 
 /** {@link SentinelStep.Restart}: waits for the person, then until the Sentinel could take part in a failover again. */
 record SentinelRestartStep(StepContext context, SentinelStep.Restart step) implements Step {
@@ -49,14 +51,26 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
 
     /** Waits until the person has restarted the Sentinel. Returns its run id from before. */
     private String awaitRestartByUser(StepIo io) {
-        NodeReply info = io.askWithTimeout(List.of(new Question(step.sentinel(), StepIo.INFO)))
-                .getFirst();
+        // keep the note from before an interruption: the Sentinel may have been restarted since
+        String runId = new RestartCheck(context.notes(), "")
+                .before(AddressId.of(step.sentinel()))
+                .map(Noted::runId)
+                .orElseGet(() -> noteRunId(io));
         io.progress().waitsForPerson = true;
         while (!io.takeProceed()) {
             io.sleep(POLL_INTERVAL);
         }
         io.progress().waitsForPerson = false;
-        return info.text().map(SentinelRestartStep::runId).orElse("");
+        return runId;
+    }
+
+    private String noteRunId(StepIo io) {
+        Optional<String> runId = io.askWithTimeout(List.of(new Question(step.sentinel(), StepIo.INFO)))
+                .getFirst()
+                .text()
+                .map(SentinelRestartStep::runId);
+        runId.ifPresent(id -> io.progress().notes.add(new Noted(AddressId.of(step.sentinel()), false, id, "", 0, "")));
+        return runId.orElse("");
     }
 
     private static String runId(String info) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,6 +54,8 @@ class SlotHandoverTest {
 
     @AutoClose
     private final TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-node-timeout", "15000");
+
+    private Optional<Reason> problem = Optional.empty();
 
     /** Sends one command after the other, and lets a test replace each reply or act before it arrives. */
     private record Tapped(ClusterGateway real, BiFunction<String, Supplier<NodeReply>, NodeReply> tap)
@@ -127,6 +130,24 @@ class SlotHandoverTest {
         assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(PlanObstacle.KEYS_UNCONFIRMED);
     }
 
+    @Test
+    void aStopNamesASlotThatAThirdMasterHasTaken() throws IOException {
+        move((line, send) -> {
+            if (!line.contains(" MIGRATE ")) {
+                return send.get();
+            }
+            cluster.send(0, "DEL", KEY);
+            cluster.send(2, "CLUSTER", "BUMPEPOCH");
+            for (int master : List.of(2, 1, 0)) {
+                cluster.send(master, "CLUSTER", "SETSLOT", "0", "NODE", id(2).value());
+                cluster.send(master, "CLUSTER", "SETSLOT", "0", "STABLE");
+            }
+            return new NodeReply.Error("ERR refused");
+        });
+
+        assertThat(problem).map(Reason::what).contains(PlanObstacle.SLOTS_TAKEN);
+    }
+
     private String port(int server) {
         return Integer.toString(cluster.addresses().get(server).port());
     }
@@ -165,7 +186,9 @@ class SlotHandoverTest {
                         RunnerOptions.DEFAULT,
                         OperationPace.FULL,
                         OperationListener.NONE)) {
-            return run.run(now);
+            OperationState end = run.run(now);
+            problem = run.progress().problem();
+            return end;
         }
     }
 }
