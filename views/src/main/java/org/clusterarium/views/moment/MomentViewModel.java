@@ -1,10 +1,7 @@
 package org.clusterarium.views.moment;
 
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.DoubleProperty;
@@ -75,7 +72,7 @@ public final class MomentViewModel {
     }
 
     private Optional<ShardHistory> shards = Optional.empty();
-    private final NavigableMap<Long, Long> lostWritesByTime = new TreeMap<>();
+    private final LostWriteCounts lostWrites = new LostWriteCounts();
 
     public MomentViewModel() {
         deployment.addListener((observable, before, after) -> {
@@ -83,7 +80,7 @@ public final class MomentViewModel {
                     .flatMap(Deployment::clock)
                     .ifPresent(time -> time.run(1));
             stepsToExplain = Optional.empty();
-            lostWritesByTime.clear();
+            lostWrites.clear();
             shards = after.map(chosen -> new ShardHistory(chosen.timeline()));
             snapshot.set(DeploymentSnapshot.EMPTY);
             timeMicros.set(0);
@@ -409,7 +406,8 @@ public final class MomentViewModel {
         long targetMicros =
                 Math.min(current.nowMicros(), live.get() ? Long.MAX_VALUE : timeMicros.get() + elapsedWallMicros);
         long shown = pace.advance(() -> steps.since(timeline, pace.lastStepMicros()), targetMicros, elapsedWallMicros);
-        show(timeline, shown, pace.pausedStep().isPresent() ? SlowMotion.messageTime(timeline, shown) : shown);
+        boolean isAhead = pace.pausedStep().isPresent() || waiting.get();
+        show(timeline, shown, isAhead ? SlowMotion.messageTime(timeline, shown) : shown);
         if (live.get()) {
             // a new speed would cancel the user's step to the next message
             current.clock()
@@ -442,11 +440,17 @@ public final class MomentViewModel {
         }
     }
 
-    /** Shows a moment reached by playback, slowed during elections. A simulation that is paused in an election keeps its picture. */
+    /** Shows a moment reached by playback, slowed during elections. A simulation that is paused in an election keeps its picture, unless a fault is injected. */
     private void showPlayback(Timeline timeline, long micros) {
-        boolean maySlowDown = playing.get() ? speed.get() <= 1 : waiting.get() && micros == messageMicros;
+        boolean isStepping =
+                clock().filter(time -> Double.isInfinite(time.speed())).isPresent();
+        boolean maySlowDown = playing.get() && !isStepping
+                ? speed.get() <= 1
+                : waiting.get() && !ShownMoments.hasFault(timeline, timeMicros.get(), micros);
         if (maySlowDown && isSlowed()) {
-            show(timeline, SlowMotion.moment(timeline, micros), micros);
+            // the user may have stepped further than the messages have come
+            long earliest = live.get() ? Math.min(timeMicros.get(), micros) : Long.MIN_VALUE;
+            show(timeline, Math.max(earliest, SlowMotion.moment(timeline, micros)), micros);
         } else {
             show(timeline, micros, micros);
         }
@@ -471,16 +475,12 @@ public final class MomentViewModel {
         waiting.set(ofMessages > micros);
         snapshot.set(timeline.snapshotAt(micros));
         timeMicros.set(micros);
-        snapshot.get().probe().lost().stream()
-                .filter(lost -> lost != lostBefore())
-                .forEach(lost -> lostWritesByTime.put(snapshot.get().timeMicros(), lost));
+        lostWrites.note(snapshot.get());
     }
 
     /** The lost writes by the last count that the window has shown up to this moment; 0 without one. */
     public long lostBefore() {
-        return Optional.ofNullable(lostWritesByTime.floorEntry(timeMicros.get()))
-                .map(Map.Entry::getValue)
-                .orElse(0L);
+        return lostWrites.at(timeMicros.get());
     }
 
     /** The topology shown, with each node at the address at which it is asked. */

@@ -48,6 +48,9 @@ final class SideColumn extends VBox {
     /** When the outage began that took the room of the operation, by the deployment's clock. */
     private long outageMicros;
 
+    /** False for an outage that the user has opened in the past. It may be older than the last operation. */
+    private boolean beganLive;
+
     /** Whether an outage has begun since the operation finished, and the deployment is not healthy again. A short column then gives the operation's room to the story. */
     private boolean isFailing;
 
@@ -171,11 +174,12 @@ final class SideColumn extends VBox {
         if (state == HealthState.OUTAGE) {
             outageMicros =
                     isFailing ? outageMicros : window.moment().snapshot().get().timeMicros();
+            beganLive = isFailing ? beganLive : window.moment().live().get();
             isFailing = true;
         } else if (isFailing && !hasFailureStory()) {
             isFailing = false;
         } else if (state == HealthState.HEALTHY) {
-            if (yieldsToStory()) {
+            if (yieldsToStory() && beganLive) {
                 // back after a failure, the card would read as news, and its undo would be out of date
                 strip.dismissFinished();
             }

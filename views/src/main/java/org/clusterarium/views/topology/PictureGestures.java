@@ -43,6 +43,9 @@ final class PictureGestures {
     /** The fixed end of the range being selected; negative if the press was not on a slot. */
     private int anchorSlot;
 
+    /** A drag that begins on selected slots carries them, even if it first goes along the bar. */
+    private boolean beganOnSelection;
+
     private SlotSet rangeBeforeTurn = SlotSet.EMPTY;
     private SlotSet previousSelection = SlotSet.EMPTY;
 
@@ -64,6 +67,7 @@ final class PictureGestures {
         if (anchorSlot >= 0) {
             scene.bar().ifPresent(bar -> takeHandle(bar, x));
         }
+        beganOnSelection = !adds && phase == Phase.PRESSED && anchorSlot >= 0 && rangeBeforeTurn.contains(anchorSlot);
     }
 
     /** If the press is on an end of a selected range, starts to resize that range. Its other end stays fixed. */
@@ -103,7 +107,7 @@ final class PictureGestures {
     private void select(int slot, double x, double y, boolean hasLeftBar) {
         SlotSet slots = previousSelection.plus(
                 SlotSet.of(new SlotRange(Math.min(anchorSlot, slot), Math.max(anchorSlot, slot))));
-        if (!hasLeftBar && isAlong(x, y)) {
+        if (!hasLeftBar && !beganOnSelection && isAlong(x, y)) {
             lastAlongX = x;
             lastAlongY = y;
             rangeBeforeTurn = slots;

@@ -72,7 +72,7 @@ final class PictureHeader extends HBox {
         if (scene.bar().isEmpty()
                 || !hasRibbons
                 || !tools.isVisible()
-                || !canMoveSlots && zoomed.equals(Focus.ALL_SLOTS)) {
+                || (!canMoveSlots || viewModel.moment().isRecording()) && zoomed.equals(Focus.ALL_SLOTS)) {
             return List.of("");
         }
         return zoomed.equals(Focus.ALL_SLOTS)

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.recording.Recording;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.RecordedDeployment;
 import org.clusterarium.model.watch.SimulationClock;
@@ -129,5 +130,28 @@ class MomentViewModelTest {
         moment.pulse(16_000);
 
         assertThat(simulation.speed()).isEqualTo(SimulationClock.AS_FAST_AS_POSSIBLE);
+    }
+
+    @Test
+    void aPauseInAnElectionKeepsThePictureAndStepsNeverGoBack() {
+        SampleSimulation simulation = SampleSimulation.at(SampleDeployment.KILL);
+        long election = simulation.timeline().events(0, Long.MAX_VALUE).stream()
+                .filter(TraceEvent.ElectionStarted.class::isInstance)
+                .findFirst()
+                .orElseThrow()
+                .timeMicros();
+        moment.slowsElections().set(true);
+        moment.deployment().set(Optional.of(simulation));
+        simulation.setNow(election + 300_000);
+        moment.pulse(1);
+
+        moment.togglePlaying();
+        simulation.setNow(election + 310_000);
+        moment.pulse(1);
+        assertThat(moment.timeMicros().get()).isEqualTo(election);
+
+        moment.seek(election + 200_000);
+        moment.goLive();
+        assertThat(moment.timeMicros().get()).isEqualTo(election + 200_000);
     }
 }

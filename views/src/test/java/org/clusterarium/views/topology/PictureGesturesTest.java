@@ -134,9 +134,9 @@ class PictureGesturesTest {
     }
 
     @Test
-    void aShortWayAlongTheBarKeepsTheSelectedSlots() {
+    void aWayAlongTheBarToAMasterKeepsTheSelectedSlots() {
         drag(slot(1_000), slot(4_000));
-        drag(slot(2_000), slot(2_000).add(20, 0), node(HOST03_6381));
+        drag(slot(2_000), slot(7_000), node(HOST03_6381));
 
         assertThat(planned())
                 .containsExactly(new SlotMove(HOST01_6381, HOST03_6381, SlotSet.of(new SlotRange(1_000, 4_000))));
