@@ -398,6 +398,8 @@ public final class LessonViewModel {
 
     /** Goes on with an experiment that waits for something. */
     void skip(Experiment experiment) {
+        // a finished run waits only for the picture
+        run(experiment).filter(ExperimentRun::isDone).ifPresent(done -> moment.showAt(Long.MAX_VALUE));
         runs.of(experiment).ifPresent(ExperimentDriver::skip);
         changed();
     }

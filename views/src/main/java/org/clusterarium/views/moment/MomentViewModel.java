@@ -448,9 +448,11 @@ public final class MomentViewModel {
                 ? speed.get() <= 1
                 : waiting.get() && !ShownMoments.hasFault(timeline, timeMicros.get(), micros);
         if (maySlowDown && isSlowed()) {
-            // the user may have stepped further than the messages have come
-            long earliest = live.get() ? Math.min(timeMicros.get(), micros) : Long.MIN_VALUE;
-            show(timeline, Math.max(earliest, SlowMotion.moment(timeline, micros)), micros);
+            // the user may have stepped a simulation further than the messages have come
+            long earliest = live.get() && clock().isPresent() ? Math.min(timeMicros.get(), micros) : Long.MIN_VALUE;
+            long slowed = SlowMotion.moment(timeline, micros);
+            long ofMessages = earliest > slowed ? Math.max(micros, SlowMotion.messageTime(timeline, earliest)) : micros;
+            show(timeline, Math.max(earliest, slowed), ofMessages);
         } else {
             show(timeline, micros, micros);
         }

@@ -17,6 +17,7 @@ import org.clusterarium.views.chaos.HostControl;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.TimelineSteps;
 import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;

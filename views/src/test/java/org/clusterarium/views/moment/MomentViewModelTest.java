@@ -150,6 +150,10 @@ class MomentViewModelTest {
         moment.pulse(1);
         assertThat(moment.timeMicros().get()).isEqualTo(election);
 
+        new TimelineSteps(moment).forward();
+        moment.pulse(1);
+        assertThat(moment.messageMicros()).isEqualTo(election + 760_000);
+
         moment.seek(election + 200_000);
         moment.goLive();
         assertThat(moment.timeMicros().get()).isEqualTo(election + 200_000);

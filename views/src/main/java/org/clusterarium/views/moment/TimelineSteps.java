@@ -1,0 +1,33 @@
+package org.clusterarium.views.moment;
+
+import org.clusterarium.model.watch.SimulationClock;
+import org.clusterarium.views.scene.ParticlePositions;
+
+/** Steps the displayed moment backward and forward through the recorded past, 100 ms at a time. */
+public final class TimelineSteps {
+
+    private final MomentViewModel moment;
+
+    public TimelineSteps(MomentViewModel moment) {
+        this.moment = moment;
+    }
+
+    public void back() {
+        moment.seek(moment.timeMicros().get() - SimulationClock.STEP_MICROS);
+    }
+
+    /** Steps forward. A live simulation runs until the next message is sent or arrives; any other live deployment does nothing. */
+    public void forward() {
+        if (moment.live().get() && moment.waiting().get() && !moment.explains()) {
+            // the simulation is ahead of a slowed picture, so its next message would change nothing there
+            moment.deployment()
+                    .get()
+                    .ifPresent(shown -> moment.advance(
+                            clock -> clock.runTo(shown.nowMicros() + ParticlePositions.LABELLED_FLIGHT_MICROS / 2)));
+        } else if (moment.live().get()) {
+            moment.advance(SimulationClock::step);
+        } else {
+            moment.seek(moment.timeMicros().get() + SimulationClock.STEP_MICROS);
+        }
+    }
+}
