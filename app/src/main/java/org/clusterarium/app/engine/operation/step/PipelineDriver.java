@@ -18,6 +18,7 @@ import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.operation.SlotMigrationPipeline;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
@@ -103,16 +104,20 @@ final class PipelineDriver implements StepIo.Machine {
                     .sendAll(context.addressOf(move.target()), List.of(ServerQuery.VIEW))
                     .thenApply(List::getFirst)
                     .exceptionally(unanswered -> NodeReply.Unreachable.CLOSED)
-                    .thenAcceptAsync(
-                            reply -> {
-                                // a target that hangs would take the slots when it wakes up, even after its failover
-                                missingView = reply.isOk() ? Optional.empty() : Optional.of(reply);
-                                ServerQuery.views(List.of(reply)).forEach(view -> failIfSourceIsLost(view.topology()));
-                                isChecking = false;
-                            },
-                            context.inbox());
+                    .thenAcceptAsync(this::finishSourceCheck, context.inbox());
         }
         return isChecking;
+    }
+
+    private void finishSourceCheck(NodeReply reply) {
+        // a target that hangs would take the slots when it wakes up, even after its failover
+        missingView = reply.isOk() ? Optional.empty() : Optional.of(reply);
+        isChecking = false;
+        try {
+            ServerQuery.views(List.of(reply)).forEach(view -> failIfSourceIsLost(view.topology()));
+        } catch (MalformedReplyException unreadable) {
+            pipeline.failOpenSlots(Reason.of(PlanObstacle.HIDES_ITS_VIEW, move.target(), Reason.of(unreadable)));
+        }
     }
 
     private void failIfSourceIsLost(ClusterTopology view) {

@@ -41,6 +41,7 @@ import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real servers change, or stop answering, between the MIGRATE of a slot and its handover to the target. */
@@ -107,6 +108,20 @@ class SlotHandoverTest {
             return hasKey.get() && line.equals(port(1) + " CLUSTER NODES")
                     ? new NodeReply.Error("ERR not now")
                     : send.get();
+        });
+
+        assertThat(end.phase()).isEqualTo(OperationPhase.FAILED);
+        assertThat(cluster.server(1).ask("CLUSTER", "NODES")).contains("[0-<-");
+    }
+
+    @Test
+    @Timeout(60)
+    void anUnreadableViewStopsTheMove() throws IOException {
+        AtomicBoolean isNext = new AtomicBoolean();
+
+        OperationState end = move((line, send) -> {
+            isNext.compareAndSet(false, line.contains(" MIGRATE "));
+            return line.equals(port(1) + " CLUSTER NODES") && isNext.getAndSet(false) ? NodeReply.Text.OK : send.get();
         });
 
         assertThat(end.phase()).isEqualTo(OperationPhase.FAILED);
