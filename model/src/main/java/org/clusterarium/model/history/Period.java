@@ -40,6 +40,11 @@ public record Period(long fromMicros, long toMicros) {
         return fromMicros + Math.round(fraction * spanMicros());
     }
 
+    /** Whether {@link #zoomed} can make it shorter. */
+    public boolean canZoomIn() {
+        return spanMicros() > MIN_SPAN;
+    }
+
     /** Returns a longer (factor above 1) or shorter period, between ten minutes and a year. {@code aroundMicros} keeps its relative position. */
     public Period zoomed(double factor, long aroundMicros) {
         long span = Math.clamp(Math.round(spanMicros() * factor), MIN_SPAN, YEAR);

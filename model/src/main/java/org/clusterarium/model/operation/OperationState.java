@@ -140,9 +140,8 @@ public final class OperationState {
         if (!losses().isEmpty()) {
             return List.of();
         }
-        // the sum would include keys that a restarted target may have lost
-        boolean areCountsStale =
-                results().stream().anyMatch(result -> result.what().what() == PlanObstacle.CHECK_TARGET_RESTARTED);
+        // the sum of the other steps would read as a statement about all keys
+        boolean areCountsStale = results().stream().anyMatch(Verification::doubtsKeys);
         return Verification.checks(results()).stream()
                 .filter(check -> !areCountsStale || check.what() != PlanObstacle.CHECKED_KEYS)
                 .toList();

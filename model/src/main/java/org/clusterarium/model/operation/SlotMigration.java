@@ -1,14 +1,11 @@
 package org.clusterarium.model.operation;
 
 import java.nio.ByteBuffer;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
@@ -111,10 +108,7 @@ public final class SlotMigration {
     /** Whether the target may hold copies that this move has sent before. MIGRATE then uses REPLACE. */
     private boolean mayHaveCopies;
 
-    /** The keys of each database that a MIGRATE has sent without a confirmation, and that have not been sent again. */
-    private final Set<Map.Entry<Integer, ByteBuffer>> unconfirmed = new HashSet<>();
-
-    private final boolean wasFresh;
+    private final UnconfirmedKeys unconfirmed = new UnconfirmedKeys();
     private final boolean mayRelay;
     private List<byte[]> listed = List.of();
     /** Number of databases whose key list has arrived in this round. {@code firstError} keeps the first reply that was not a list. */
@@ -136,7 +130,7 @@ public final class SlotMigration {
         this.awaitsBus = ends.awaitsBus();
         // a resumed move finds copies that the one before left behind
         boolean isOpen = situation == SlotSituation.OPEN || situation == SlotSituation.COPYING;
-        wasFresh = situation == SlotSituation.FRESH;
+
         mayHaveCopies = isOpen && options.ownCopies();
         mayRelay = options.canRelay() && !options.replace() && options.databases() == 1 && !isOpen;
         phase = switch (situation) {
@@ -249,7 +243,8 @@ public final class SlotMigration {
     }
 
     private Request migrateBatch(BatchSize size) {
-        batchKeyCount = options.bigKeys().together(listed, size.share(listed.size()));
+        int together = options.bigKeys().together(listed, size.share(listed.size()));
+        batchKeyCount = unconfirmed.hasAny(database, listed.subList(0, together)) ? 1 : together;
         List<byte[]> keys = listed.subList(0, batchKeyCount);
         List<String> how = isReplacing() ? List.of("REPLACE") : List.of();
         return inDatabase(
@@ -310,7 +305,7 @@ public final class SlotMigration {
 
     private void handleReply(NodeReply answer) {
         Outcome outcome = Outcome.of(answer);
-        trackUnconfirmed(answer, outcome);
+        trackUnconfirmed(answer);
         // a source that has lost its last slot may already be a replica, which needs no SETSLOT
         boolean isSourceReplica =
                 phase == Phase.TELL_SOURCE && answer.complaint().contains("SETSLOT only with");
@@ -345,23 +340,16 @@ public final class SlotMigration {
         }
     }
 
-    /** After a timeout the source keeps its keys, but a slow target still stores them. A dead one does not. */
-    private void trackUnconfirmed(NodeReply answer, Outcome outcome) {
-        // the target had no key of a fresh slot: findings/migrate-reports-busykey-for-its-own-copy.sh
-        boolean isRepeated = outcome == Outcome.KEY_EXISTS && wasFresh;
-        if (phase == Phase.MIGRATE && (outcome == Outcome.TIMED_OUT || isRepeated)) {
-            batch().forEach(unconfirmed::add);
-        } else if (phase == Phase.MIGRATE && outcome == Outcome.OK && hasUnconfirmedKeys()) {
-            batch().forEach(unconfirmed::remove);
+    private void trackUnconfirmed(NodeReply answer) {
+        if (phase == Phase.MIGRATE) {
+            unconfirmed.sent(database, listed.subList(0, batchKeyCount), answer);
+        } else if (phase == Phase.LIST) {
+            unconfirmed.listed(database, listed);
         } else if (phase == Phase.CHECK_TARGET
                 && answer instanceof NodeReply.Unreachable lost
                 && lost.kind() == TroubleKind.REFUSED) {
             unconfirmed.clear();
         }
-    }
-
-    private Stream<Map.Entry<Integer, ByteBuffer>> batch() {
-        return listed.stream().limit(batchKeyCount).map(key -> Map.entry(database, ByteBuffer.wrap(key)));
     }
 
     private void proceed(NodeReply answer, Outcome outcome) {

@@ -42,6 +42,14 @@ public record Verification(Outcome outcome, Reason what) {
         return what.what() == PlanObstacle.CHECK_UNANSWERED || what.what() == PlanObstacle.CHECK_REPLICA_BEHIND;
     }
 
+    /** Whether moved keys are missing, or may be. */
+    boolean doubtsKeys() {
+        return switch (what.what()) {
+            case CHECK_TARGET_RESTARTED, CHECK_FEWER_KEYS, CHECK_NAMES_MISSING -> true;
+            default -> false;
+        };
+    }
+
     /** Returns a marker that this check was repeated, so that the new result replaces this one. */
     public Verification repeated() {
         return passed(PlanObstacle.CHECKED_AGAIN, what);

@@ -39,6 +39,12 @@ public final class ShownMoments {
         return firstPoll(timeline, micros, maxWaitMicros, poll -> !missesStop(poll, events));
     }
 
+    /** Like {@link #nextPoll}, for the returns, the new roles and the changes of the served slots at that moment. */
+    public static OptionalLong nextPollOfChanges(Timeline timeline, long micros, long maxWaitMicros) {
+        List<TraceEvent> events = eventsAt(timeline, micros);
+        return firstPoll(timeline, micros, maxWaitMicros, poll -> !missesChange(poll, events));
+    }
+
     private static OptionalLong firstPoll(
             Timeline timeline, long micros, long maxWaitMicros, Predicate<DeploymentSnapshot> shows) {
         return timeline.snapshots(micros, micros + maxWaitMicros).stream()
@@ -58,8 +64,7 @@ public final class ShownMoments {
     public static long afterChanges(Timeline timeline, long micros) {
         List<TraceEvent> events = eventsAt(timeline, micros);
         return missesChange(timeline.snapshotAt(micros), events)
-                ? firstPoll(timeline, micros, NEXT_POLL_MICROS, poll -> !missesChange(poll, events))
-                        .orElse(micros)
+                ? nextPollOfChanges(timeline, micros, NEXT_POLL_MICROS).orElse(micros)
                 : micros;
     }
 

@@ -33,6 +33,7 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SlotMigrationTest {
@@ -360,12 +361,34 @@ class SlotMigrationTest {
         assertThat(move.hasUnconfirmedKeys()).isTrue();
     }
 
-    @Test
-    void aClashInAFreshSlotLeavesItsKeysUnconfirmed() {
-        SlotMigration move = toMigrate(SlotSituation.FRESH);
+    @ParameterizedTest
+    @EnumSource(names = {"FRESH", "OPEN"})
+    void aClashLeavesItsKeysUnconfirmed(SlotSituation situation) {
+        SlotMigration move = toMigrate(situation);
         answer(move, BUSY);
 
         assertThat(move.hasUnconfirmedKeys()).isTrue();
+    }
+
+    @Test
+    void anUnconfirmedKeyTravelsAloneSoThatItsDeletionShows() {
+        SlotMigration move = toMigrate(SlotSituation.FRESH);
+        answer(move, TIMEOUT, OK, keys("a", "b"));
+        assertThat(next(move).keys()).hasSize(1);
+
+        answer(move, NodeReply.Text.of("NOKEY"), OK, keys());
+        assertThat(move.hasUnconfirmedKeys()).isTrue();
+    }
+
+    @Test
+    void aMigrateWithoutReplyIsInDoubtOnlyIfItHasLeftKeys() {
+        SlotMigration complete = toMigrate(SlotSituation.FRESH);
+        SlotMigration broken = toMigrate(SlotSituation.FRESH);
+        answer(complete, OK, keys("b", "c"), LOST, keys());
+        answer(broken, OK, keys("b", "c"), LOST, keys("c"), OK, keys());
+
+        assertThat(complete.hasUnconfirmedKeys()).isFalse();
+        assertThat(broken.hasUnconfirmedKeys()).isTrue();
     }
 
     @Test

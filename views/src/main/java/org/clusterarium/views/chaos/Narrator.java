@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.trace.FailoverStory;
@@ -119,7 +120,10 @@ public final class Narrator {
         if (!SEEN_BY_POLLING.contains(sentence.kind()) && !isRecovery) {
             return micros;
         }
-        return ShownMoments.nextPoll(timeline, micros, POLL_MICROS)
-                .orElse(timeline.endMicros() < micros + POLL_MICROS ? NOT_SHOWN_YET : micros);
+        boolean isNewRole = sentence.kind() == StoryKind.PROMOTED || sentence.kind() == StoryKind.RETURNED_AS_REPLICA;
+        OptionalLong poll = isNewRole
+                ? ShownMoments.nextPollOfChanges(timeline, micros, POLL_MICROS)
+                : ShownMoments.nextPoll(timeline, micros, POLL_MICROS);
+        return poll.orElse(timeline.endMicros() < micros + POLL_MICROS ? NOT_SHOWN_YET : micros);
     }
 }

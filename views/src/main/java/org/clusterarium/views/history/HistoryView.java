@@ -126,6 +126,10 @@ public final class HistoryView extends StackPane {
         servers.setId("history-servers");
         ScreenReaderText.name(servers, words.text("servers"));
         Label hint = Parts.label(words.text("chart.hint"), "muted", "small");
+        hint.textProperty()
+                .bind(viewModel
+                        .choice()
+                        .map(any -> words.text(viewModel.period().canZoomIn() ? "chart.hint" : "chart.hint.click")));
         FlowPane head = new FlowPane(metrics, servers, hint);
         head.getStyleClass().add("history-periods");
         VBox.setVgrow(chart, Priority.ALWAYS);

@@ -189,9 +189,7 @@ public final class LessonViewModel {
     /** Whether the class has seen the end of a run. The picture of an election is some seconds behind the lab. */
     boolean isOver(ExperimentRun run) {
         return run.isDone()
-                && !(moment.live().get()
-                        && moment.waiting().get()
-                        && moment.timeMicros().get() < run.endMicros().orElse(0));
+                && !(beside.get() && moment.hasYetToShow(run.endMicros().orElse(0)));
     }
 
     /** @param pages 1 for the next page, -1 for the one before. Does nothing while an experiment runs */

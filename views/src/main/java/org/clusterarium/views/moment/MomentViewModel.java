@@ -1,6 +1,5 @@
 package org.clusterarium.views.moment;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
@@ -46,9 +45,6 @@ public final class MomentViewModel {
     /** The window lags behind such a simulation by this much wall time, to smooth its jerks. */
     private static final double LAG_MICROS = 500_000;
 
-    /** The speed of a simulation while a step is explained. With speed 0 it would count as paused. */
-    private static final double CRAWL_SPEED = 0.001;
-
     private final ObjectProperty<Optional<Deployment>> deployment = new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyLongWrapper timeMicros = new ReadOnlyLongWrapper();
     private final ReadOnlyObjectWrapper<DeploymentSnapshot> snapshot =
@@ -62,14 +58,8 @@ public final class MomentViewModel {
     private final ReadOnlyBooleanWrapper waiting = new ReadOnlyBooleanWrapper();
     private long messageMicros;
     private long eventMicros = Long.MIN_VALUE;
-    private Optional<StepTimes> stepsToExplain = Optional.empty();
-    private StepPace pace = new StepPace(0);
-
-    /** Supplies the times of the story steps that have an explanation. */
-    public interface StepTimes {
-        /** The step times from a moment on, in order, in microseconds of the deployment's clock. */
-        List<Long> since(Timeline timeline, long micros);
-    }
+    private long latestShownMicros;
+    private Optional<StepPlayback> explanation = Optional.empty();
 
     private Optional<ShardHistory> shards = Optional.empty();
     private final LostWriteCounts lostWrites = new LostWriteCounts();
@@ -79,7 +69,11 @@ public final class MomentViewModel {
             before.filter(any -> explainedStep().isPresent())
                     .flatMap(Deployment::clock)
                     .ifPresent(time -> time.run(1));
-            stepsToExplain = Optional.empty();
+            // a lesson that starts again has a new simulation, and the teacher still wants its steps
+            explanation = explanation.filter(any ->
+                    after.isEmpty() || clock().filter(time -> time.speed() == 1).isPresent());
+            explainFromPresent();
+            latestShownMicros = 0;
             lostWrites.clear();
             shards = after.map(chosen -> new ShardHistory(chosen.timeline()));
             snapshot.set(DeploymentSnapshot.EMPTY);
@@ -115,24 +109,36 @@ public final class MomentViewModel {
     }
 
     /** Plays at normal speed from now on, and pauses at each of these steps. */
-    public void explain(StepTimes steps) {
+    public void explain(StepPlayback.StepTimes steps) {
         play(1);
-        stepsToExplain = Optional.of(steps);
-        pace = new StepPace(timeMicros.get());
+        explanation = Optional.of(new StepPlayback(steps, timeMicros.get()));
+    }
+
+    private void explainFromPresent() {
+        deployment.get().ifPresent(shown -> explanation.ifPresent(steps -> steps.restartAt(shown.nowMicros())));
+    }
+
+    Optional<StepPlayback> explanation() {
+        return explanation;
     }
 
     /** Ends {@link #explain}. */
     public void stopExplaining() {
-        stepsToExplain = Optional.empty();
+        explanation = Optional.empty();
     }
 
     public boolean explains() {
-        return stepsToExplain.isPresent();
+        return explanation.isPresent();
     }
 
     /** The step at which playback is paused, so that the user can read its explanation. */
     public Optional<StepPace.Step> explainedStep() {
-        return stepsToExplain.flatMap(any -> pace.pausedStep());
+        return explanation.flatMap(StepPlayback::pausedStep);
+    }
+
+    /** Whether the picture lags behind a moment of the deployment's clock, and has never shown it or a later one. */
+    public boolean hasYetToShow(long micros) {
+        return (!live.get() || waiting.get() || explains()) && latestShownMicros < micros;
     }
 
     /** Whether the moment is behind the messages of an election now. */
@@ -270,7 +276,7 @@ public final class MomentViewModel {
             seek(Long.MAX_VALUE);
         } else {
             if (!live.get()) {
-                deployment.get().ifPresent(current -> pace = new StepPace(current.nowMicros()));
+                explainFromPresent();
             }
             followPresent(1);
         }
@@ -351,7 +357,7 @@ public final class MomentViewModel {
             live.set(false);
             playing.set(false);
             show(timeline, Math.max(timeline.startMicros(), Math.min(micros, timeline.endMicros())));
-            pace = new StepPace(timeMicros.get() + 1);
+            explanation.ifPresent(steps -> steps.restartAt(timeMicros.get() + 1));
         });
     }
 
@@ -360,6 +366,7 @@ public final class MomentViewModel {
      * at the end of a recording from its start.
      */
     public void togglePlaying() {
+        explanation.ifPresent(StepPlayback::cancelPause);
         if (live.get() && clock().isPresent()) {
             SimulationClock time = clock().get();
             time.run(time.speed() > 0 ? 0 : speed.get());
@@ -391,8 +398,8 @@ public final class MomentViewModel {
             if (live.get()) {
                 current.clock().ifPresent(time -> playing.set(time.speed() > 0));
             }
-            if (stepsToExplain.isPresent() && playing.get()) {
-                advanceExplanation(current, stepsToExplain.get(), elapsedWallMicros);
+            if (explanation.isPresent() && playing.get()) {
+                advanceExplanation(current, explanation.get(), elapsedWallMicros);
             } else if (live.get() && explainedStep().isEmpty()) {
                 showPlayback(current.timeline(), smoothedLiveMicros(current, elapsedWallMicros));
             } else if (playing.get()) {
@@ -401,19 +408,18 @@ public final class MomentViewModel {
         });
     }
 
-    private void advanceExplanation(Deployment current, StepTimes steps, long elapsedWallMicros) {
+    private void advanceExplanation(Deployment current, StepPlayback steps, long elapsedWallMicros) {
         Timeline timeline = current.timeline();
         long targetMicros =
                 Math.min(current.nowMicros(), live.get() ? Long.MAX_VALUE : timeMicros.get() + elapsedWallMicros);
-        long shown = pace.advance(() -> steps.since(timeline, pace.lastStepMicros()), targetMicros, elapsedWallMicros);
-        boolean isAhead = pace.pausedStep().isPresent() || waiting.get();
+        long shown = steps.advance(timeline, targetMicros, elapsedWallMicros);
+        boolean isAhead = steps.pausedStep().isPresent() || waiting.get();
         show(timeline, shown, isAhead ? SlowMotion.messageTime(timeline, shown) : shown);
-        if (live.get()) {
-            // a new speed would cancel the user's step to the next message
-            current.clock()
-                    .filter(time -> pace.pausedStep().isPresent() || time.speed() == CRAWL_SPEED)
-                    .ifPresent(time -> time.run(pace.pausedStep().isPresent() ? CRAWL_SPEED : 1));
-        } else if (shown >= current.nowMicros() && pace.pausedStep().isEmpty()) {
+        if (steps.mustPause()) {
+            togglePlaying();
+        } else if (live.get()) {
+            current.clock().ifPresent(steps::hold);
+        } else if (shown >= current.nowMicros() && steps.pausedStep().isEmpty()) {
             advanceReplay(current, 0);
         }
     }
@@ -474,6 +480,7 @@ public final class MomentViewModel {
 
     private void show(Timeline timeline, long micros, long ofMessages) {
         messageMicros = ofMessages;
+        latestShownMicros = Math.max(latestShownMicros, micros);
         waiting.set(ofMessages > micros);
         snapshot.set(timeline.snapshotAt(micros));
         timeMicros.set(micros);

@@ -16,9 +16,12 @@ public final class TimelineSteps {
         moment.seek(moment.timeMicros().get() - SimulationClock.STEP_MICROS);
     }
 
-    /** Steps forward. A live simulation runs until the next message is sent or arrives; any other live deployment does nothing. */
+    /** Steps forward: to the next step that is explained, or else to the next message of a live simulation. Any other live deployment does nothing. */
     public void forward() {
-        if (moment.live().get() && moment.waiting().get() && !moment.explains()) {
+        if (moment.explainedStep().isPresent()
+                || moment.explains() && moment.playing().get()) {
+            toNextExplainedStep();
+        } else if (moment.live().get() && moment.waiting().get() && !moment.explains()) {
             // the simulation is ahead of a slowed picture, so its next message would change nothing there
             moment.deployment()
                     .get()
@@ -29,5 +32,13 @@ public final class TimelineSteps {
         } else {
             moment.seek(moment.timeMicros().get() + SimulationClock.STEP_MICROS);
         }
+    }
+
+    private void toNextExplainedStep() {
+        boolean isPaused = !moment.playing().get();
+        if (isPaused) {
+            moment.togglePlaying();
+        }
+        moment.explanation().ifPresent(steps -> steps.leaveStep(isPaused));
     }
 }

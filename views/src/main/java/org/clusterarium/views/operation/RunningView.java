@@ -201,7 +201,8 @@ final class RunningView extends VBox {
     private void showButtons(OperationSummary operation) {
         String contentKey = operation.phase()
                 + operation.progress().state().operation().id()
-                + hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY);
+                + hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY)
+                + needsNewPlan(operation);
         if (contentKey.equals(shownButtons)) {
             return;
         }
@@ -215,7 +216,7 @@ final class RunningView extends VBox {
         Button close = context.button("running.close", "", model::dismiss);
         Button end = context.buttonWithHelp("running.end", "", model::end);
         boolean failsAgain = hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY)
-                || operation.progress().state().isOutdated()
+                || needsNewPlan(operation)
                 || !operation.progress().state().losses().isEmpty();
         boolean canUndo = operation.canBeUndone();
         Button advised = failsAgain ? end : retry;
@@ -237,9 +238,16 @@ final class RunningView extends VBox {
                         });
     }
 
+    private static boolean needsNewPlan(OperationSummary operation) {
+        return operation.progress().state().isOutdated()
+                || operation.progress().problem().stream()
+                        .flatMap(Reason::all)
+                        .anyMatch(why -> why.what() == PlanObstacle.SLOTS_TAKEN);
+    }
+
     /** What helps where another try cannot. */
     private static String wayOut(OperationWords words, OperationSummary operation) {
-        if (operation.progress().state().isOutdated()) {
+        if (needsNewPlan(operation)) {
             return words.get("running.failed.roleChanged");
         }
         return hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY) ? words.get("running.failed.keysInTheWay") : "";

@@ -32,6 +32,11 @@ public final class StepPace {
         return remainingPauseMicros > 0 ? Optional.of(lastStep) : Optional.empty();
     }
 
+    /** Ends the pause at the current step early. */
+    public void endPause() {
+        remainingPauseMicros = 0;
+    }
+
     /** The time of the last step shown. Earlier steps are no longer needed. */
     public long lastStepMicros() {
         return lastStep.timeMicros();

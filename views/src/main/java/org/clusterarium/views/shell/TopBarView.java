@@ -66,6 +66,7 @@ final class TopBarView extends HBox {
     private final MenuButton settings = new MenuButton("", new FontIcon("mdi2c-cog-outline"));
     private final HBox operateBox = new HBox(operate);
     private Optional<WizardDialogs> wizards = Optional.empty();
+    private boolean isMenuBlocked;
     private final List<Subscription> subscriptions = new ArrayList<>();
 
     TopBarView(WindowViewModel window, Messages messages, ConnectionDialogs dialogs, Consumer<String> run) {
@@ -132,6 +133,7 @@ final class TopBarView extends HBox {
             operate.setText(known.gate().menuName());
             operate.setDisable(known.gate().commonObstacle().isPresent());
             operate.getItems().setAll(known.menu());
+            isMenuBlocked = known.gate().running().isPresent();
             DisabledHints.explain(operateBox, operate, known.gate().menuHelp());
         });
         fit();
@@ -178,6 +180,11 @@ final class TopBarView extends HBox {
 
     void refresh() {
         viewModel.update();
+        if (operate.isShowing()
+                && wizards.filter(known -> known.gate().running().isPresent() != isMenuBlocked)
+                        .isPresent()) {
+            updateOperateMenu();
+        }
     }
 
     void dispose() {

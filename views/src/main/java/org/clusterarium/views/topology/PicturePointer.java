@@ -17,6 +17,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
+import javafx.util.Subscription;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.CanvasStack;
 import org.clusterarium.views.moment.SelectionViewModel;
@@ -159,6 +160,8 @@ final class PicturePointer {
         description.map(Tooltip::new).ifPresent(card -> {
             card.setId("message-card");
             card.setAutoHide(true);
+            Subscription closing = viewModel.moment().deployment().subscribe(card::hide);
+            card.setOnHidden(hidden -> closing.unsubscribe());
             card.setConsumeAutoHidingEvents(false);
             card.setStyle("-fx-font-size: " + canvas.palette().em() + "px;");
             card.show(canvas.getScene().getWindow(), event.getScreenX(), event.getScreenY());

@@ -266,8 +266,9 @@ public final class TopologyViewModel {
     /** The message that a simulation has just sent or delivered, if it is paused after that step. */
     private Optional<Particle> step() {
         boolean isPaused = moment.live().get()
-                // a slowed election keeps all its messages
+                // a slowed election and an explained step keep all their messages
                 && (!moment.waiting().get() || moment.explains())
+                && moment.explainedStep().isEmpty()
                 && moment.clock().filter(clock -> clock.speed() == 0).isPresent();
         return moment.timeline()
                 .filter(any -> isPaused)

@@ -2,6 +2,7 @@ package org.clusterarium.views.moment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,6 +13,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleSimulation;
+import org.clusterarium.views.scene.StepPace;
 import org.junit.jupiter.api.Test;
 
 /** The present of a simulation is the user's: its clock follows the window. */
@@ -110,5 +112,51 @@ class MomentOfSimulationTest {
 
         assertThat(moment.timeMicros().get()).isEqualTo(SampleDeployment.FAIL + 1_000_000);
         assertThat(moment.playing().get()).isFalse();
+    }
+
+    @Test
+    void rightLeadsFromOneExplainedStepToTheNextAndKeepsThePause() {
+        long first = SampleDeployment.FAIL + 10;
+        long second = first + 10;
+        moment.explain((timeline, since) -> List.of(first, second, second + 10));
+        simulation.setNow(second + 100);
+        moment.pulse(1);
+        moment.togglePlaying();
+
+        new TimelineSteps(moment).forward();
+        moment.pulse(1);
+        moment.pulse(2 * StepPace.PAUSE_MICROS);
+
+        assertThat(moment.explainedStep()).contains(new StepPace.Step(second, 0));
+        assertThat(simulation.speed()).isZero();
+
+        moment.togglePlaying();
+        new TimelineSteps(moment).forward();
+        moment.pulse(1);
+
+        assertThat(moment.timeMicros().get()).isEqualTo(second + 10);
+        assertThat(simulation.speed()).isPositive();
+    }
+
+    @Test
+    void onlyANewSimulationKeepsExplaining() {
+        moment.explain((timeline, since) -> List.of());
+        moment.deployment().set(Optional.empty());
+        moment.deployment().set(Optional.of(SampleSimulation.at(SampleDeployment.KILL)));
+        assertThat(moment.explains()).isTrue();
+
+        moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.KILL)));
+        assertThat(moment.explains()).isFalse();
+    }
+
+    @Test
+    void aStepInThePastDoesNotCountLaterMomentsAsShown() {
+        simulation.setNow(SampleDeployment.END);
+        moment.seek(SampleDeployment.FAIL + 1);
+        assertThat(moment.hasYetToShow(SampleDeployment.COVERED)).isTrue();
+
+        moment.seek(SampleDeployment.COVERED);
+        moment.seek(SampleDeployment.KILL);
+        assertThat(moment.hasYetToShow(SampleDeployment.COVERED)).isFalse();
     }
 }

@@ -203,7 +203,7 @@ final class OperationReport implements OperationListener {
         OperationPhase phase = state.phase();
         double seconds = (System.nanoTime() - began) / NANOS_PER_SECOND;
         if (console.json()) {
-            console.printResult(() -> document(state, journal, seconds), () -> {});
+            console.printResult(() -> document(state, journal, seconds, obstacle), () -> {});
         } else {
 
             // a resume may find that all slots have moved
@@ -372,7 +372,7 @@ final class OperationReport implements OperationListener {
         return names.isEmpty() ? "" : ": " + String.join(", ", names) + (stray.keys() > names.size() ? ", …" : "");
     }
 
-    private Document document(OperationState state, Path journal, double seconds) {
+    private Document document(OperationState state, Path journal, double seconds, Optional<Reason> obstacle) {
         List<Failure> failures = new ArrayList<>();
         for (OperationStep step : state.steps(StepStatus.FAILED)) {
             Reason reason = reason(state, step);
@@ -389,7 +389,8 @@ final class OperationReport implements OperationListener {
                 foundKeys,
                 seconds,
                 journal,
-                failures);
+                failures,
+                texts(obstacle.stream().toList()));
     }
 
     record Document(
@@ -403,7 +404,8 @@ final class OperationReport implements OperationListener {
             long foundKeys,
             double seconds,
             Path journal,
-            List<Failure> failures) {}
+            List<Failure> failures,
+            List<String> obstacles) {}
 
     record Failure(int step, PlanObstacle code, String reason, Remedy remedy) {}
 }

@@ -92,7 +92,8 @@ public final class WizardGate {
         return texts.get("refusal", name(kind), obstacle);
     }
 
-    private Optional<String> running() {
+    /** The reason that blocks all wizards while an operation runs; empty at other times. */
+    public Optional<String> running() {
         return moment.operations()
                 .flatMap(Operations::current)
                 .filter(progress -> progress.state().isUnderWay())

@@ -300,6 +300,9 @@ public final class OperationRun implements AutoCloseable {
                 rollbackListener);
         try {
             state.losses().forEach(loss -> back.markUnverified(0, Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
+            state.unverifiedReasons().stream()
+                    .filter(doubt -> doubt.what() == PlanObstacle.KEYS_UNCONFIRMED)
+                    .forEach(doubt -> back.markUnverified(0, doubt));
             if (!recovery.irreversible().isEmpty()) {
                 back.markUnverified(
                         0,

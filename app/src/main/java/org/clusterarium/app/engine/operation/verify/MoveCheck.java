@@ -47,6 +47,7 @@ public final class MoveCheck {
     private List<Verification> latest = List.of();
     private boolean wasComplete;
     private long expiredBefore;
+    private Optional<NodeId> replacedTarget = Optional.empty();
     private Optional<Verification> preparationFailure = Optional.empty();
 
     /**
@@ -185,6 +186,7 @@ public final class MoveCheck {
     public List<Verification> repeat(NodeId target, List<NodeId> replicas, Set<NodeId> stillBehind) {
         behind = stillBehind;
         if (!target.equals(move.target())) {
+            replacedTarget = Optional.of(move.target());
             move = new SlotMove(move.source(), target, move.slots());
             prepare(() -> refusals = new RefusedCommands(reader, target, replicas, behind));
         }
@@ -228,6 +230,10 @@ public final class MoveCheck {
                 names.missingAt(reader, reader.routes().addressOf(move.target()), KeySample.Key::database);
         boolean hasShrunk = now + missing.size() / 2 < before;
         return names.judge(missing, hasShrunk)
+                // new keys of clients can hide the keys that had not reached the successor
+                .or(() -> replacedTarget
+                        .filter(any -> now > before)
+                        .map(lost -> Verification.unverified(PlanObstacle.CHECK_TARGET_RESTARTED, lost)))
                 .orElseGet(() -> now >= before || now + countExpiredKeys() - expiredBefore >= before
                         ? Verification.passed(PlanObstacle.CHECKED_KEYS, Math.min(now, before), (long)
                                 names.keys().size())

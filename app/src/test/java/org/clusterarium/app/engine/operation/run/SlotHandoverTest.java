@@ -146,6 +146,26 @@ class SlotHandoverTest {
     }
 
     @Test
+    void aKeyThatIsDeletedJustBeforeItIsSentAgainLeavesADoubt() throws IOException {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        cluster.send(0, "SET", "other" + KEY, "value");
+        OperationState end = move((line, send) -> {
+            if (line.contains(" MIGRATE ") && isFirst.getAndSet(false)) {
+                cluster.send(0, "MIGRATE", "127.0.0.1", port(1), KEY, "0", "5000", "COPY");
+                return new NodeReply.Error("IOERR error or timeout reading to target instance");
+            } else if (line.contains(" MIGRATE ")) {
+                cluster.send(0, "DEL", KEY);
+            }
+            return send.get();
+        });
+
+        assertThat(cluster.server(1).ask("GET", KEY))
+                .as("the deleted key is back")
+                .isEqualTo("value");
+        assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(PlanObstacle.KEYS_UNCONFIRMED);
+    }
+
+    @Test
     void aStopNamesASlotThatAThirdMasterHasTaken() throws IOException {
         move((line, send) -> {
             if (!line.contains(" MIGRATE ")) {
