@@ -10,7 +10,9 @@ import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.operation.Inspection;
+import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.trace.PastEvents;
 import org.clusterarium.model.trace.Timeline;
 
@@ -121,5 +123,15 @@ public interface Deployment {
     /** Reads and changes single keys; absent where no server can be asked, as in a recording or a simulation. */
     default Optional<KeyService> keys() {
         return Optional.empty();
+    }
+
+    /** How fast slots migrate here, for estimates. The last operation at full speed corrects the usual rates. */
+    default MoveRates moveRates() {
+        MoveRates usual = MoveRates.of(kind());
+        return operations()
+                .flatMap(Operations::current)
+                .filter(OperationProgress::showsFullSpeed)
+                .map(last -> usual.after(last.doneSlots(), last.movedKeys(), last.elapsedMillis()))
+                .orElse(usual);
     }
 }

@@ -20,7 +20,6 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.Inspection;
-import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -231,15 +230,7 @@ public final class MomentViewModel {
 
     /** How fast slots migrate in this deployment, for estimates. */
     public MoveRates moveRates() {
-        return deployment
-                .get()
-                .map(chosen -> chosen.operations()
-                        .flatMap(Operations::current)
-                        .filter(OperationProgress::showsFullSpeed)
-                        .map(last -> MoveRates.of(chosen.kind())
-                                .after(last.doneSlots(), last.movedKeys(), last.elapsedMillis()))
-                        .orElse(MoveRates.of(chosen.kind())))
-                .orElse(MoveRates.DEFAULT);
+        return deployment.get().map(Deployment::moveRates).orElse(MoveRates.DEFAULT);
     }
 
     /** Whether a recording is shown, which has no present. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +17,12 @@ import java.util.stream.IntStream;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.operation.NodeRoutes;
 import org.clusterarium.app.engine.operation.OperationContext;
+import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.verify.MoveCheck;
+import org.clusterarium.app.engine.operation.verify.ServerReader;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -25,6 +30,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
@@ -54,7 +60,7 @@ class SlotHandoverTest {
     private Path folder;
 
     @AutoClose
-    private final TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-node-timeout", "15000");
+    private final TestDeployment cluster = TestDeployment.cluster(3, 2, "--cluster-node-timeout", "15000");
 
     private Optional<Reason> problem = Optional.empty();
 
@@ -166,6 +172,31 @@ class SlotHandoverTest {
     }
 
     @Test
+    void newKeysAtTheSuccessorOfTheTargetLeaveTheCountInDoubt() throws IOException {
+        cluster.send(0, "SET", KEY, "value");
+        NodeId target = id(1);
+        try (ServerGateway real = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+            ServerReader reader =
+                    new ServerReader(real, new NodeRoutes(view(), List.of(), SecretSupplier.NONE), StepTime.REAL);
+            MoveCheck check = new MoveCheck(reader, new SlotMove(id(0), target, SlotSet.ofSlots(List.of(0))), 1);
+            check.begin(List.of(), new HashSet<>());
+            move((line, send) -> send.get());
+            Await.until(
+                    "the replica knows of the slot",
+                    () -> ClusterNodesParser.parse(cluster.server(4).ask("CLUSTER", "NODES"))
+                            .slotsOf(target)
+                            .contains(0));
+            promote(4);
+            cluster.server(1).kill();
+            check.after(true);
+            assertThat(cluster.send(4, "SET", "new" + KEY, "written").isOk()).isTrue();
+
+            assertThat(check.repeat(id(4), List.of(), new HashSet<>()))
+                    .contains(Verification.unverified(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+        }
+    }
+
+    @Test
     void aStopNamesASlotThatAThirdMasterHasTaken() throws IOException {
         move((line, send) -> {
             if (!line.contains(" MIGRATE ")) {
@@ -208,7 +239,7 @@ class SlotHandoverTest {
         Await.until(
                 "the replica is known and has the key",
                 () -> !view().replicasOf(id(0)).isEmpty()
-                        && cluster.send(3, "DBSIZE").equals(new NodeReply.Int(1)));
+                        && cluster.send(3, "DBSIZE").equals(cluster.send(0, "DBSIZE")));
         ClusterTopology now = view();
         PlanStep step = new PlanStep.MoveSlots(new SlotMove(id(0), id(1), SlotSet.ofSlots(List.of(0))));
         Plan plan = new Plan(Plan.PlanKind.FIX, DeploymentIdentity.of(now), List.of(), List.of(step));
