@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.OneShotClient;
 import org.clusterarium.app.engine.monitor.lab.LabSession;
@@ -52,6 +53,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
 
     private final WindowViewModel window;
     private final RunningLabs running;
+    private final DistinctNames names = new DistinctNames();
     private final OwnSimulations simulations;
     private final EmbeddedCommandLine embeddedCommandLine = new EmbeddedCommandLine();
 
@@ -142,13 +144,16 @@ public final class OwnLabs implements Labs, AutoCloseable {
                 running.warn(texts.get("ports.other", "" + options.basePort(), "" + port));
             }
         });
-        if (title.isEmpty()) {
-            Timeline timeline = session.cluster().timeline();
-            session.cluster()
-                    .setNameSupplier(() -> name(options, timeline.snapshotAt(Long.MAX_VALUE), running.texts()));
-        }
+        Timeline timeline = session.cluster().timeline();
+        Supplier<String> plainName =
+                () -> title.isEmpty() ? name(options, timeline.snapshotAt(Long.MAX_VALUE), running.texts()) : title;
+        session.cluster().setNameSupplier(names.add(plainName));
+        Runnable end = () -> {
+            names.remove(plainName);
+            session.close();
+        };
         // before its first snapshot the lab has nothing to show
-        session.cluster().onFirstSnapshot(() -> whenReady.accept(session.cluster(), session::close));
+        session.cluster().onFirstSnapshot(() -> whenReady.accept(session.cluster(), end));
     }
 
     /** A terminal for a lab or simulation; empty for other deployments. Its operations keep their journals in a temporary folder. */

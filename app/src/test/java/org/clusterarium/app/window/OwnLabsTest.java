@@ -82,4 +82,20 @@ class OwnLabsTest {
             assertThat(OwnLabs.name(empty, formed, texts)).isEqualTo(texts.get("lab.cluster", 6, 3));
         }
     }
+
+    @Test
+    void twoLabsOfTheSameShapeHaveDifferentNames() {
+        NewLab wanted = new NewLab(NewLab.Kind.SENTINELS, false, 1, 1, 1, 1, 5_000, 0);
+        try (OwnLabs labs = new OwnLabs(window)) {
+            labs.start(wanted);
+            Await.until("the first lab is shown", this::isShown);
+            labs.start(wanted);
+            Await.until(
+                    "both are shown", () -> isShown() && window.deployments().size() == 2);
+
+            assertThat(window.deployments())
+                    .extracting(Deployment::name)
+                    .containsExactly("one master, one Sentinel", "one master, one Sentinel (2)");
+        }
+    }
 }

@@ -38,6 +38,10 @@ public sealed interface OperationEvent {
     record Noted(NodeId node, boolean returned, String runId, String version, long keys, String settings)
             implements OperationEvent {}
 
+    /** The {@code run_id} of a master before it gets slots. Another one at a later attempt proves a restart. */
+    @WireName("Receiving")
+    record Receiving(NodeId target, String runId) implements OperationEvent {}
+
     /** A node is about to get a {@link RolePin}, or no longer has it. */
     @WireName("Pinned")
     record Pinned(NodeId node, boolean isPinned) implements OperationEvent {}

@@ -130,6 +130,14 @@ public final class OperationState {
                         && reason(step).filter(OperationState::isRefusedSetting).isEmpty();
     }
 
+    /** The {@code run_id} that a target had before it got slots; empty if the journal has none. */
+    public Optional<String> runIdOf(NodeId target) {
+        return eventsOf(OperationEvent.Receiving.class)
+                .filter(event -> event.target().equals(target))
+                .map(OperationEvent.Receiving::runId)
+                .findFirst();
+    }
+
     /** The recorded states of servers that were handed over for a restart, in order. */
     public List<OperationEvent.Noted> notes() {
         return eventsOf(OperationEvent.Noted.class).toList();
@@ -207,6 +215,21 @@ public final class OperationState {
                     case ROLE_CHANGED, EMPTIED_SINCE, LAST_COPY, MASTER_IS_EMPTY, IMPORT_WOKE, SLOT_TAKEN -> true;
                     default -> false;
                 });
+    }
+
+    /** The doubts about keys that also hold for a rollback of this operation. */
+    public List<Reason> lastingDoubts() {
+        return results().stream()
+                .filter(Verification::outlastsRollback)
+                .map(Verification::what)
+                .toList();
+    }
+
+    /** Whether a check has not shown that all moved keys reached the replicas of their target. */
+    public boolean hasOpenCheck() {
+        return results().stream()
+                .anyMatch(
+                        result -> result.isWorthRepeating() || result.what().what() == PlanObstacle.CHECK_INTERRUPTED);
     }
 
     /** The data losses that the checks have found. A rollback cannot undo them. */
@@ -349,6 +372,7 @@ public final class OperationState {
             case OperationEvent.Copying copying -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Paced paced -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Noted noted -> new OperationState(operation, statuses, reasons, request, then);
+            case OperationEvent.Receiving receiving -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Pinned pinned -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Verified verified -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Done done -> step(done.step(), StepStatus.DONE, true, then);

@@ -45,9 +45,17 @@ public record Verification(Outcome outcome, Reason what) {
     /** Whether moved keys are missing, or may be. */
     boolean doubtsKeys() {
         return switch (what.what()) {
-            case CHECK_TARGET_RESTARTED, CHECK_FEWER_KEYS, CHECK_NAMES_MISSING -> true;
+            case CHECK_TARGET_RESTARTED, CHECK_FEWER_KEYS, CHECK_NAMES_MISSING, KEYS_LOST -> true;
             default -> false;
         };
+    }
+
+    /** Whether it is a doubt about the keys themselves, which moving them back cannot remove. */
+    boolean outlastsRollback() {
+        return outcome == Outcome.UNVERIFIED
+                && (doubtsKeys()
+                        || what.what() == PlanObstacle.KEYS_UNCONFIRMED
+                        || what.what() == PlanObstacle.SERVED_HALF_MOVED);
     }
 
     /** Returns a marker that this check was repeated, so that the new result replaces this one. */

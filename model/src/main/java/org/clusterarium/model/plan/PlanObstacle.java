@@ -355,9 +355,9 @@ public enum PlanObstacle {
     CHECK_TARGET_RESTARTED("{0} has restarted or was replaced during the move, so keys that it had got may be lost"),
     CHECK_UNANSWERED("{0} did not answer the check: {1}"),
     CHECK_REPLICA_BEHIND("replica {0} has not caught up, so it is not known whether it has the moved keys"),
-    CHECK_FEWER_KEYS("{0} keys were expected, and {1} were found. Clients may have deleted some, or they have expired"),
+    CHECK_FEWER_KEYS("{0} keys were expected, and {1} were found. Some may be lost, expired, or deleted by clients"),
     CHECK_NAMES_MISSING(
-            "{0} of {1} keys that were looked up by name are missing, such as {2}. Clients may have deleted them"),
+            "{0} of {1} keys that were looked up by name are missing, such as {2}. They are lost, unless clients deleted them"),
     CHECK_OTHER_VALUE("{0} does not report the value that was set for {1}"),
     KEYS_LOST(
             "keys of type {0} were lost on their way: all {1} that were looked up by name are missing, such as {2}. Do not move more keys before you know why"),

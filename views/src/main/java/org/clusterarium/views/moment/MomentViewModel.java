@@ -281,6 +281,7 @@ public final class MomentViewModel {
     }
 
     private void followPresent(double presentSpeed) {
+        explanation.filter(any -> live.get()).ifPresent(StepPlayback::cancelPause);
         live.set(true);
         playing.set(true);
         speed.set(presentSpeed);

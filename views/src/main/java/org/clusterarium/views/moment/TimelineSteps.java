@@ -18,8 +18,7 @@ public final class TimelineSteps {
 
     /** Steps forward: to the next step that is explained, or else to the next message of a live simulation. Any other live deployment does nothing. */
     public void forward() {
-        if (moment.explainedStep().isPresent()
-                || moment.explains() && moment.playing().get()) {
+        if (followsExplainedSteps()) {
             toNextExplainedStep();
         } else if (moment.live().get() && moment.waiting().get() && !moment.explains()) {
             // the simulation is ahead of a slowed picture, so its next message would change nothing there
@@ -32,6 +31,12 @@ public final class TimelineSteps {
         } else {
             moment.seek(moment.timeMicros().get() + SimulationClock.STEP_MICROS);
         }
+    }
+
+    /** Whether {@link #forward} leads to the next step that is explained. */
+    public boolean followsExplainedSteps() {
+        return moment.explainedStep().isPresent()
+                || moment.explains() && moment.playing().get();
     }
 
     private void toNextExplainedStep() {

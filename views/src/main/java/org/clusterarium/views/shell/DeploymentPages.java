@@ -183,7 +183,10 @@ final class DeploymentPages {
 
     private static Content events(Context of) {
         Messages texts = of.texts(TimelineView.class, "Timeline");
-        EventsView view = new EventsView(new EventsViewModel(of.window().moment(), new MarkWords(texts)), texts);
+        EventsView view = new EventsView(
+                new EventsViewModel(of.window().moment(), new MarkWords(texts)),
+                texts,
+                () -> of.window().navigation().show("topology"));
         return new Content(view, view::pulse, view::dispose);
     }
 

@@ -17,8 +17,14 @@ record FleetNavigation(WindowViewModel window, ConnectionDialogs dialogs) implem
     @Override
     public void open(FleetRow row, Incident incident) {
         open(row);
-        window.history().showIncident(incident.startMicros());
-        window.navigation().show("history");
+        if (row.deployment().filter(shown -> shown.history().isEmpty()).isPresent()) {
+            // a lab has no history page, but its timeline has the incident
+            window.moment().seekEvent(incident.headlineMicros());
+            window.navigation().show("topology");
+        } else {
+            window.history().showIncident(incident.startMicros());
+            window.navigation().show("history");
+        }
     }
 
     @Override

@@ -32,12 +32,17 @@ public final class EventsView extends StackPane {
     private final EventsViewModel viewModel;
     private final ListView<Entry> list = new ListView<>();
     private final Messages texts;
+    private final Runnable showPicture;
     private final PageView page;
     private final DateTimeFormatter clock;
     private final Subscription subscription;
 
-    /** @param texts of the bundle {@code Timeline} */
-    public EventsView(EventsViewModel viewModel, Messages texts) {
+    /**
+     * @param texts of the bundle {@code Timeline}
+     * @param showPicture opens the picture, after the user has chosen a moment
+     */
+    public EventsView(EventsViewModel viewModel, Messages texts, Runnable showPicture) {
+        this.showPicture = showPicture;
         this.viewModel = viewModel;
         this.texts = texts;
         clock = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", texts.locale())
@@ -111,8 +116,9 @@ public final class EventsView extends StackPane {
 
     private void goToSelected() {
         Entry chosen = list.getSelectionModel().getSelectedItem();
-        if (chosen != null) {
+        if (chosen != null && chosen.isRecorded()) {
             viewModel.goTo(chosen);
+            showPicture.run();
         }
     }
 

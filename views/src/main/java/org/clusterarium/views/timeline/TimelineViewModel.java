@@ -22,6 +22,7 @@ import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.views.chaos.ExplainedSteps;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.moment.TimelineSteps;
 
 /** The timeline's model: the recorded past as lanes, the visible time window, and seeking, zooming and playback speed. Needs no UI toolkit. */
 public final class TimelineViewModel {
@@ -213,6 +214,11 @@ public final class TimelineViewModel {
 
     /** Moves to the event after the moment, if there is one; a simulation goes on until there is. */
     public void toNextEvent() {
+        TimelineSteps steps = new TimelineSteps(moment);
+        if (steps.followsExplainedSteps()) {
+            steps.forward();
+            return;
+        }
         moment.timeline()
                 .flatMap(timeline -> stops(timeline, moment.timeMicros().get() + 1, Long.MAX_VALUE).stream()
                         .findFirst())

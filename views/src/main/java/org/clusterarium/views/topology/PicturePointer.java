@@ -84,11 +84,25 @@ final class PicturePointer {
     /** Everything about a node in a few lines, for a tooltip and for screen readers. */
     String describe(Actor actor) {
         return (messages.get(
-                                "node.title",
-                                actor.name(),
-                                actor.address().hostAndPort(),
-                                actor.role().text()) + "\n" + actor.note().text())
-                .strip();
+                                        "node.title",
+                                        actor.name(),
+                                        actor.address().hostAndPort(),
+                                        actor.role().text()) + "\n"
+                                + actor.note().text())
+                        .strip()
+                + epoch(actor);
+    }
+
+    private String epoch(Actor actor) {
+        return viewModel
+                .moment()
+                .snapshot()
+                .get()
+                .topology()
+                .node(actor.id())
+                .filter(node -> !node.slots().isEmpty())
+                .map(node -> "\n" + messages.get("node.epoch", Long.toString(node.configEpoch())))
+                .orElse("");
     }
 
     private void hover(double x, double y) {
@@ -159,8 +173,14 @@ final class PicturePointer {
                         viewModel.moment().timeline().map(past -> new MessageWords(messages).describe(message, past)));
         description.map(Tooltip::new).ifPresent(card -> {
             card.setId("message-card");
+            card.setWrapText(true);
+            card.setMaxWidth(canvas.getWidth());
             card.setAutoHide(true);
-            Subscription closing = viewModel.moment().deployment().subscribe(card::hide);
+            Subscription closing = viewModel
+                    .moment()
+                    .deployment()
+                    .subscribe(card::hide)
+                    .and(viewModel.moment().playing().subscribe((was, is) -> card.hide()));
             card.setOnHidden(hidden -> closing.unsubscribe());
             card.setConsumeAutoHidingEvents(false);
             card.setStyle("-fx-font-size: " + canvas.palette().em() + "px;");

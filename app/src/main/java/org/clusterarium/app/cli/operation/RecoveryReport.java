@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.clusterarium.app.engine.session.PlainNames;
 import org.clusterarium.app.launch.Console;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
@@ -22,11 +24,14 @@ final class RecoveryReport {
     private final PlainNames names;
     private final String seed;
 
-    RecoveryReport(Console console, ClusterTopology now) {
+    RecoveryReport(Console console, List<NodeView> views) {
+        ClusterTopology now = MergedView.of(views);
         this.console = console;
         this.words = PlanWords.ofAddresses(now, Locale.ENGLISH);
         this.names = new PlainNames(now, List.of());
+        // a node that has just died is not flagged yet
         this.seed = now.nodes().stream()
+                .filter(node -> views.stream().anyMatch(view -> view.observer().equals(node.id())))
                 .filter(ClusterNode::isUsable)
                 .map(node -> node.address().hostAndPort())
                 .findFirst()

@@ -91,7 +91,7 @@ public final class ResumeCommand extends ServerCommand {
         List<NodeView> views = session.views();
         ClusterTopology now = MergedView.of(views);
         List<Path> open = journals.unfinished(now);
-        RecoveryReport recoveries = new RecoveryReport(console, now);
+        RecoveryReport recoveries = new RecoveryReport(console, views);
         if (open.isEmpty()) {
             List<Path> aside = leaves ? journals.archiveUnreadable() : List.of();
             return aside.isEmpty() ? recoveries.printNothingLeft(journals.unreadable()) : recoveries.putAside(aside);
@@ -157,7 +157,7 @@ public final class ResumeCommand extends ServerCommand {
     }
 
     private int leave(OperationRun run, List<NodeView> views) throws IOException {
-        return new RecoveryReport(console, MergedView.of(views)).left(run.abandon(views), run.journal());
+        return new RecoveryReport(console, views).left(run.abandon(views), run.journal());
     }
 
     private int rollBack(Session session, OperationRun run, List<NodeView> views) throws IOException {

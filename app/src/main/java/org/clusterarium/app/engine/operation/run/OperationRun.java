@@ -268,9 +268,7 @@ public final class OperationRun implements AutoCloseable {
                     .forEach(advice -> advice.doubts(now)
                             .forEach(why -> markUnverified(advice.step().number(), why)));
         }
-        restarts.find(state.operation(), now)
-                .forEach(
-                        (target, step) -> markUnverified(step, Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target)));
+        restarts.doubts(state, now, openChecks.isEmpty()).forEach(this::markUnverified);
         return attempt(next, one -> one.resume(recovery));
     }
 
@@ -299,16 +297,10 @@ public final class OperationRun implements AutoCloseable {
                 pace,
                 rollbackListener);
         try {
-            state.losses().forEach(loss -> back.markUnverified(0, Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
-            state.unverifiedReasons().stream()
-                    .filter(doubt -> doubt.what() == PlanObstacle.KEYS_UNCONFIRMED)
-                    .forEach(doubt -> back.markUnverified(0, doubt));
-            if (!recovery.irreversible().isEmpty()) {
-                back.markUnverified(
-                        0,
-                        Reason.of(
-                                PlanObstacle.UNDONE_IN_PART,
-                                recovery.irreversible().size()));
+            passDoubtsTo(back, recovery, now);
+            int leftOut = recovery.irreversible().size();
+            if (leftOut > 0) {
+                back.markUnverified(0, Reason.of(PlanObstacle.UNDONE_IN_PART, leftOut));
             }
             cancel();
             return back;
@@ -318,12 +310,20 @@ public final class OperationRun implements AutoCloseable {
         }
     }
 
+    /** Gives the doubts about keys to the rollback of this operation. Blocks. */
+    void passDoubtsTo(OperationRun back, Recovery recovery, ClusterTopology now) {
+        restarts.doubts(state, now, true).values().forEach(doubt -> back.markUnverified(0, doubt));
+        unfinished(now).rollbackDoubts(recovery).forEach(doubt -> back.markUnverified(0, doubt));
+    }
+
     /** Marks a step as unverified. The event is written to disk with the next one. */
     private void markUnverified(int step, Reason why) {
-        OperationEvent doubt =
-                new OperationEvent.Verified(step, new Verification(Verification.Outcome.UNVERIFIED, why));
-        journal.appendLater(doubt, System.currentTimeMillis());
-        state = state.after(doubt);
+        journalLater(new OperationEvent.Verified(step, new Verification(Verification.Outcome.UNVERIFIED, why)));
+    }
+
+    private void journalLater(OperationEvent event) {
+        journal.appendLater(event, System.currentTimeMillis());
+        state = state.after(event);
     }
 
     /** Starts a runner, by {@code run} or {@code resume}. */
@@ -336,7 +336,7 @@ public final class OperationRun implements AutoCloseable {
     }
 
     private Attempt attempt(StepContext steps, Starter go) {
-        restarts.remember(state.operation().plan(), steps.capabilities());
+        TargetRestarts.unnoted(state, steps.capabilities()).forEach(this::journalLater);
         OperationRunner one = new OperationRunner(steps, journal, state, progress, openChecks);
         // the runner reads its inbox only after the first steps have begun
         steps.throttle().pace(pace, System.nanoTime());

@@ -21,6 +21,7 @@ import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Rollbacks;
@@ -130,6 +131,11 @@ public final class OperationService implements SessionWork {
                         .optionsFor(plan, RunnerOptions.DEFAULT))
                 .orElse(RunnerOptions.DEFAULT);
         OperationRun next = OperationRun.begin(context, journals, plan, now, options, pace, OperationListener.NONE);
+        if (plan.kind() == PlanKind.UNDO && !plan.moves().isEmpty()) {
+            currentRun()
+                    .filter(last -> last.state().phase() == OperationPhase.CANCELLED)
+                    .ifPresent(last -> last.passDoubtsTo(next, last.recovery(views), now));
+        }
         return launch(next, next.attempt(now));
     }
 

@@ -26,6 +26,7 @@ import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.operation.SlotSituation;
@@ -101,6 +102,17 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                                 .isPresent())
                 .map(ClusterNode::id)
                 .collect(Collectors.toSet());
+    }
+
+    /** Why a rollback cannot count as verified, even if all its own steps pass their checks. */
+    List<Reason> rollbackDoubts(Recovery recovery) {
+        List<Reason> doubts = new ArrayList<>(state.lastingDoubts());
+        state.losses().forEach(loss -> doubts.add(Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
+        recovery.steps().stream()
+                .filter(advice -> advice.step().move().isPresent())
+                .forEach(advice -> doubts.addAll(advice.doubts(now)));
+
+        return doubts;
     }
 
     /** How the living nodes see the cluster by now. */
@@ -190,7 +202,9 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         Set<NodeId> sources = uninterruptedMasters();
         Map<NodeId, SlotSet> slots = new TreeMap<>();
         for (SlotMove move : state.operation().plan().moves()) {
-            Optional<ClusterNode> source = now.node(move.source()).filter(node -> sources.contains(node.id()));
+            Optional<ClusterNode> source = now.node(move.source())
+                    .filter(node -> sources.contains(node.id()))
+                    .flatMap(this::ownEntry);
             Optional<ClusterNode> target = now.node(move.target()).filter(ClusterNode::isMaster);
             if (source.isPresent() && target.isPresent()) {
                 List<Integer> copied = move.slots().stream()
@@ -203,6 +217,16 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         }
         slots.values().removeIf(SlotSet::isEmpty);
         return slots;
+    }
+
+    /** Only a node itself shows its marks. In the views of others, the slots that a dead source has emptied look like slots that it still has. */
+    private Optional<ClusterNode> ownEntry(ClusterNode node) {
+        return ServerQuery.views(
+                        gateway, Stream.of(node).filter(ClusterNode::isUsable).map(ClusterNode::address))
+                .stream()
+                .filter(view -> view.observer().equals(node.id()))
+                .flatMap(view -> view.topology().node(node.id()).stream())
+                .findFirst();
     }
 
     private void remove(NodeId target, int slot) {

@@ -47,7 +47,7 @@ public final class MoveCheck {
     private List<Verification> latest = List.of();
     private boolean wasComplete;
     private long expiredBefore;
-    private Optional<NodeId> replacedTarget = Optional.empty();
+
     private Optional<Verification> preparationFailure = Optional.empty();
 
     /**
@@ -185,10 +185,12 @@ public final class MoveCheck {
      */
     public List<Verification> repeat(NodeId target, List<NodeId> replicas, Set<NodeId> stillBehind) {
         behind = stillBehind;
-        if (!target.equals(move.target())) {
-            replacedTarget = Optional.of(move.target());
+        List<Verification> results = new ArrayList<>();
+        NodeId former = move.target();
+        if (!target.equals(former)) {
             move = new SlotMove(move.source(), target, move.slots());
             prepare(() -> refusals = new RefusedCommands(reader, target, replicas, behind));
+            results.addAll(compareAtSuccessor(former));
         }
         List<Verification> earlier = latest;
         List<Verification> now = after(wasComplete);
@@ -196,10 +198,37 @@ public final class MoveCheck {
                 .filter(part -> earlier.get(part).isWorthRepeating())
                 .boxed()
                 .toList();
-        return Stream.concat(
-                        parts.stream().map(earlier::get).map(Verification::repeated),
-                        parts.stream().map(now::get).map(MoveCheck::downgradeFailure))
-                .toList();
+        parts.forEach(part -> results.add(earlier.get(part).repeated()));
+        parts.forEach(part -> results.add(downgradeFailure(now.get(part))));
+        return results;
+    }
+
+    /**
+     * The doubts about keys that had not reached the replica of a target that it has replaced. A count that passed at the old target proves nothing here.
+     * It also covers the slots that are still open. Each must have exactly its keys, because new keys of clients can hide lost ones.
+     */
+    private List<Verification> compareAtSuccessor(NodeId formerTarget) {
+        Verification replaced = Verification.unverified(PlanObstacle.CHECK_TARGET_RESTARTED, formerTarget);
+        try {
+            Map<SlotPlace, Long> found = countAtBothEnds();
+            long before = counts.values().stream().mapToLong(Long::longValue).sum();
+            long now = found.values().stream().mapToLong(Long::longValue).sum();
+            if (now < before) {
+                return List.of(replaced, Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));
+            }
+            return found.entrySet().containsAll(counts.entrySet()) ? List.of() : List.of(replaced);
+        } catch (ServerReader.NoAnswer silence) {
+            return List.of(replaced);
+        }
+    }
+
+    private Map<SlotPlace, Long> countAtBothEnds() {
+        Map<SlotPlace, Long> found = count(move.target(), move.slots());
+        // a source that still has all keys of a slot has only sent copies
+        count(move.source(), move.slots().and(reader.itself(move.source()).slots()))
+                .forEach((place, keys) ->
+                        found.merge(place, keys, (copies, own) -> own.equals(counts.get(place)) ? own : copies + own));
+        return found;
     }
 
     private static Verification downgradeFailure(Verification result) {
@@ -230,10 +259,6 @@ public final class MoveCheck {
                 names.missingAt(reader, reader.routes().addressOf(move.target()), KeySample.Key::database);
         boolean hasShrunk = now + missing.size() / 2 < before;
         return names.judge(missing, hasShrunk)
-                // new keys of clients can hide the keys that had not reached the successor
-                .or(() -> replacedTarget
-                        .filter(any -> now > before)
-                        .map(lost -> Verification.unverified(PlanObstacle.CHECK_TARGET_RESTARTED, lost)))
                 .orElseGet(() -> now >= before || now + countExpiredKeys() - expiredBefore >= before
                         ? Verification.passed(PlanObstacle.CHECKED_KEYS, Math.min(now, before), (long)
                                 names.keys().size())

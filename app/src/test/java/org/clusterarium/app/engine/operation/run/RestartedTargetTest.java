@@ -76,6 +76,32 @@ class RestartedTargetTest {
 
     @Test
     @Tag("slow")
+    void aRollbackNoticesARestartJustAfterTheStart(@TempDir Path folder) {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "600000")) {
+            NodeId target;
+            try (RemoteSession first = TestOperations.open(folder, cluster.addresses())) {
+                target = pauseMove(cluster, first, 0);
+            }
+            restartTarget(cluster);
+            try (RemoteSession later = TestOperations.open(folder, cluster.addresses())) {
+                later.switchMode(ConnectionMode.OPERATE, "");
+                Operations operations = later.operations().orElseThrow();
+                String id = done(operations.unfinished())
+                        .getFirst()
+                        .state()
+                        .operation()
+                        .id();
+                done(operations.rollBackUnfinished(id, new OperationPace(100_000)));
+                TestOperations.awaitPhase(operations, OperationPhase.DONE);
+
+                assertThat(TestOperations.now(operations).state().unverifiedReasons())
+                        .containsExactly(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void aRemovalThatADeadNodeHasMissedIsNotCalledVerified(@TempDir Path folder) {
         try (TestDeployment cluster = TestDeployment.cluster(3, 3);
                 RemoteSession session = TestOperations.open(folder, cluster.addresses())) {

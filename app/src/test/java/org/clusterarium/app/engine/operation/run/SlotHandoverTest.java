@@ -49,6 +49,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real servers change, or stop answering, between the MIGRATE of a slot and its handover to the target. */
 @Tag("slow")
@@ -171,8 +173,9 @@ class SlotHandoverTest {
         assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(PlanObstacle.KEYS_UNCONFIRMED);
     }
 
-    @Test
-    void newKeysAtTheSuccessorOfTheTargetLeaveTheCountInDoubt() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"INCR, new", "DEL, ''"})
+    void otherKeysAtTheSuccessorOfTheTargetLeaveADoubt(String command, String prefix) throws IOException {
         cluster.send(0, "SET", KEY, "value");
         NodeId target = id(1);
         try (ServerGateway real = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
@@ -186,10 +189,9 @@ class SlotHandoverTest {
                     () -> ClusterNodesParser.parse(cluster.server(4).ask("CLUSTER", "NODES"))
                             .slotsOf(target)
                             .contains(0));
+            assertThat(check.after(true)).allMatch(result -> result.outcome() == Verification.Outcome.PASSED);
             promote(4);
-            cluster.server(1).kill();
-            check.after(true);
-            assertThat(cluster.send(4, "SET", "new" + KEY, "written").isOk()).isTrue();
+            assertThat(cluster.send(4, command, prefix + KEY).isOk()).isTrue();
 
             assertThat(check.repeat(id(4), List.of(), new HashSet<>()))
                     .contains(Verification.unverified(PlanObstacle.CHECK_TARGET_RESTARTED, target));

@@ -1,0 +1,79 @@
+package org.clusterarium.app.engine.operation.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.testservers.TestDeployment;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** A user leaves a relay on real servers, while the target has a key of an open slot. */
+class UnfinishedWorkTest {
+    /** A key of slot 0. */
+    private static final String KEY = "{06S}";
+
+    @AutoClose
+    private final TestDeployment cluster = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "600000");
+
+    @AutoClose
+    private final ServerGateway gateway =
+            new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+
+    @Test
+    void aCopyIsDeletedWhileTheSourceShowsThatItKeptTheSlot() {
+        OperationState state = copyKey();
+
+        new UnfinishedWork(gateway, state, now()).removeCopies();
+
+        assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(0));
+    }
+
+    @Test
+    void theOnlyCopyStaysAfterTheSourceHasDied() {
+        OperationState state = copyKey();
+        cluster.send(0, "DEL", KEY);
+        cluster.send(0, "CLUSTER", "SETSLOT", "0", "MIGRATING", id(1).value());
+        cluster.server(0).kill();
+
+        new UnfinishedWork(gateway, state, now()).removeCopies();
+
+        assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
+    }
+
+    private OperationState copyKey() {
+        ClusterTopology before = now();
+        cluster.send(0, "SET", KEY, "value");
+        cluster.send(1, "CLUSTER", "SETSLOT", "0", "IMPORTING", id(0).value());
+        NodeAddress target = cluster.addresses().get(1);
+        assertThat(cluster.send(0, "MIGRATE", target.host(), Integer.toString(target.port()), KEY, "0", "5000", "COPY"))
+                .isEqualTo(NodeReply.Text.OK);
+        PlanStep step = new PlanStep.MoveSlots(new SlotMove(id(0), id(1), SlotSet.ofSlots(List.of(0))));
+        Plan plan = new Plan(Plan.PlanKind.RESHARD, DeploymentIdentity.of(before), List.of(), List.of(step));
+        return OperationState.of(OperationJournals.prepare(plan, before, 1)).after(new OperationEvent.Copying());
+    }
+
+    private NodeId id(int server) {
+        return new NodeId(cluster.server(server).ask("CLUSTER", "MYID"));
+    }
+
+    private ClusterTopology now() {
+        return MergedView.of(ServerQuery.views(gateway, cluster.addresses().stream()));
+    }
+}
