@@ -38,9 +38,9 @@ public sealed interface OperationEvent {
     record Noted(NodeId node, boolean returned, String runId, String version, long keys, String settings)
             implements OperationEvent {}
 
-    /** The {@code run_id} of a master before it gets slots. Another one at a later attempt proves a restart. */
-    @WireName("Receiving")
-    record Receiving(NodeId target, String runId) implements OperationEvent {}
+    /** The {@code run_id} of a master before its slots move. Another one at a later attempt proves a restart. */
+    @WireName("Identified")
+    record Identified(NodeId master, String runId) implements OperationEvent {}
 
     /** A node is about to get a {@link RolePin}, or no longer has it. */
     @WireName("Pinned")

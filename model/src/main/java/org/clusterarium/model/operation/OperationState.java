@@ -130,11 +130,11 @@ public final class OperationState {
                         && reason(step).filter(OperationState::isRefusedSetting).isEmpty();
     }
 
-    /** The {@code run_id} that a target had before it got slots; empty if the journal has none. */
-    public Optional<String> runIdOf(NodeId target) {
-        return eventsOf(OperationEvent.Receiving.class)
-                .filter(event -> event.target().equals(target))
-                .map(OperationEvent.Receiving::runId)
+    /** The {@code run_id} that a source or target had before its slots moved; empty if the journal has none. */
+    public Optional<String> runIdOf(NodeId master) {
+        return eventsOf(OperationEvent.Identified.class)
+                .filter(event -> event.master().equals(master))
+                .map(OperationEvent.Identified::runId)
                 .findFirst();
     }
 
@@ -372,7 +372,8 @@ public final class OperationState {
             case OperationEvent.Copying copying -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Paced paced -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Noted noted -> new OperationState(operation, statuses, reasons, request, then);
-            case OperationEvent.Receiving receiving -> new OperationState(operation, statuses, reasons, request, then);
+            case OperationEvent.Identified identified ->
+                new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Pinned pinned -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Verified verified -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Done done -> step(done.step(), StepStatus.DONE, true, then);

@@ -352,7 +352,7 @@ public enum PlanObstacle {
     NOT_CHECKED("the result of step {0} was not checked"),
     CHECK_INTERRUPTED("the program ended while slots moved, so their keys were not compared"),
     CHECK_NOT_FORGOTTEN("{0} was down, and may bring {1} back when it returns. Remove {1} again in that case"),
-    CHECK_TARGET_RESTARTED("{0} has restarted or was replaced during the move, so keys that it had got may be lost"),
+    CHECK_TARGET_RESTARTED("{0} has restarted or was replaced during the move, so some of its keys may be lost"),
     CHECK_UNANSWERED("{0} did not answer the check: {1}"),
     CHECK_REPLICA_BEHIND("replica {0} has not caught up, so it is not known whether it has the moved keys"),
     CHECK_FEWER_KEYS("{0} keys were expected, and {1} were found. Some may be lost, expired, or deleted by clients"),

@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.fleet.FleetRow;
 import org.clusterarium.views.fleet.FleetView;
 
@@ -19,12 +20,21 @@ record FleetNavigation(WindowViewModel window, ConnectionDialogs dialogs) implem
         open(row);
         if (row.deployment().filter(shown -> shown.history().isEmpty()).isPresent()) {
             // a lab has no history page, but its timeline has the incident
-            window.moment().seekEvent(incident.headlineMicros());
+            window.moment().seekEvent(firstEventMicros(incident));
             window.navigation().show("topology");
         } else {
             window.history().showIncident(incident.startMicros());
             window.navigation().show("history");
         }
+    }
+
+    /** An incident is dated between two polls, which can be just before its fault. */
+    private long firstEventMicros(Incident incident) {
+        return window.moment().timeline().stream()
+                .flatMap(past -> past.events(incident.headlineMicros(), Long.MAX_VALUE).stream())
+                .mapToLong(TraceEvent::timeMicros)
+                .findFirst()
+                .orElse(incident.headlineMicros());
     }
 
     @Override

@@ -232,7 +232,8 @@ final class OperationReport implements OperationListener {
                 console.println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
             } else if (phase != OperationPhase.DONE) {
                 printDoubts(state.unverifiedReasons().stream()
-                        .filter(doubt -> doubt.what() == PlanObstacle.IMPORT_MAY_WAKE)
+                        .filter(doubt -> doubt.what() == PlanObstacle.IMPORT_MAY_WAKE
+                                || doubt.what() == PlanObstacle.CHECK_TARGET_RESTARTED)
                         .toList());
                 texts(FailoverBlock.warnings(state)).forEach(block -> console.println("[WARNING] " + block + "."));
                 obstacle.ifPresentOrElse(

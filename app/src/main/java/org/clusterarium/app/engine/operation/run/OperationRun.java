@@ -56,7 +56,7 @@ public final class OperationRun implements AutoCloseable {
     private final RunnerOptions options;
     private final RunProgress progress;
     private final Map<MoveCheck, Integer> openChecks = new LinkedHashMap<>();
-    private final TargetRestarts restarts;
+    private final MasterRestarts restarts;
 
     private volatile OperationState state;
     private volatile @Nullable OperationRunner runner;
@@ -84,7 +84,7 @@ public final class OperationRun implements AutoCloseable {
             OperationListener listener,
             long startedMillis) {
         this.context = context;
-        this.restarts = new TargetRestarts(context.gateway(), startedMillis);
+        this.restarts = new MasterRestarts(context.gateway(), startedMillis);
         this.journal = journal;
         this.state = state;
         this.options = options;
@@ -268,7 +268,7 @@ public final class OperationRun implements AutoCloseable {
                     .forEach(advice -> advice.doubts(now)
                             .forEach(why -> markUnverified(advice.step().number(), why)));
         }
-        restarts.doubts(state, now, openChecks.isEmpty()).forEach(this::markUnverified);
+        restarts.doubts(state, now, openChecks.isEmpty()).forEach((doubt, step) -> markUnverified(step, doubt));
         return attempt(next, one -> one.resume(recovery));
     }
 
@@ -312,7 +312,7 @@ public final class OperationRun implements AutoCloseable {
 
     /** Gives the doubts about keys to the rollback of this operation. Blocks. */
     void passDoubtsTo(OperationRun back, Recovery recovery, ClusterTopology now) {
-        restarts.doubts(state, now, true).values().forEach(doubt -> back.markUnverified(0, doubt));
+        restarts.doubts(state, now, true).keySet().forEach(doubt -> back.markUnverified(0, doubt));
         unfinished(now).rollbackDoubts(recovery).forEach(doubt -> back.markUnverified(0, doubt));
     }
 
@@ -336,7 +336,7 @@ public final class OperationRun implements AutoCloseable {
     }
 
     private Attempt attempt(StepContext steps, Starter go) {
-        TargetRestarts.unnoted(state, steps.capabilities()).forEach(this::journalLater);
+        MasterRestarts.unnoted(state, steps.capabilities()).forEach(this::journalLater);
         OperationRunner one = new OperationRunner(steps, journal, state, progress, openChecks);
         // the runner reads its inbox only after the first steps have begun
         steps.throttle().pace(pace, System.nanoTime());

@@ -50,10 +50,14 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** The options for resuming. Copies at the target of an open slot count as this operation's own, unless it has met foreign keys. */
+    /** The options for resuming. Copies at the target of an open slot count as this operation's own, unless it has met foreign keys or a source has restarted. */
     RunnerOptions resumeOptions(RunnerOptions options) {
-        return options.withMove(options.move().withOwnCopies(!state.metForeignKeys()))
-                .withRelayed(uninterruptedMasters());
+        boolean mayReplace = !state.metForeignKeys()
+                && state.operation().plan().moves().stream()
+                        .map(SlotMove::source)
+                        .distinct()
+                        .noneMatch(this::hasRestarted);
+        return options.withMove(options.move().withOwnCopies(mayReplace)).withRelayed(uninterruptedMasters());
     }
 
     /** The options for the next plan. A rollback or a repair of this operation's slots meets its copies, and treats them as a resumption would. */
@@ -101,7 +105,13 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                                 .filter(one -> one.isMaster() && one.configEpoch() == master.configEpoch())
                                 .isPresent())
                 .map(ClusterNode::id)
+                .filter(master -> !hasRestarted(master))
                 .collect(Collectors.toSet());
+    }
+
+    /** The target's copies can be newer than the keys of such a source, or the only ones. */
+    private boolean hasRestarted(NodeId source) {
+        return MasterRestarts.hasOtherRunId(gateway, state, now, source);
     }
 
     /** Why a rollback cannot count as verified, even if all its own steps pass their checks. */

@@ -6,12 +6,14 @@ import java.util.List;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -55,6 +57,20 @@ class UnfinishedWorkTest {
         new UnfinishedWork(gateway, state, now()).removeCopies();
 
         assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
+    }
+
+    @Test
+    void theOnlyCopyStaysAfterTheSourceHasRestartedEmpty() {
+        String runId = InfoReply.of(cluster.send(0, "INFO")).text("run_id").orElseThrow();
+        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), runId));
+        cluster.server(0).kill();
+        cluster.server(0).startAgain();
+        UnfinishedWork work = new UnfinishedWork(gateway, state, now());
+
+        work.removeCopies();
+
+        assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
+        assertThat(work.resumeOptions(RunnerOptions.DEFAULT).move().ownCopies()).isFalse();
     }
 
     private OperationState copyKey() {

@@ -1,0 +1,111 @@
+package org.clusterarium.app.engine.operation.run;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.Successor;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * Finds the masters of moves that may have lost keys during an operation: they have restarted without an AOF, or a replica has replaced a target.
+ * The checks of earlier attempts prove nothing about them. Nor did those checks count the keys of slots that were still open.
+ */
+final class MasterRestarts {
+    /** A server reports its uptime in whole seconds, by a clock that it caches. */
+    private static final long UPTIME_ERROR_MILLIS = 1_200;
+
+    private final ClusterGateway gateway;
+    private final long startedMillis;
+
+    /** @param startedMillis when the operation began, Unix time */
+    MasterRestarts(ClusterGateway gateway, long startedMillis) {
+        this.gateway = gateway;
+        this.startedMillis = startedMillis;
+    }
+
+    /** The events that note the processes of the masters which the journal does not know yet. */
+    static List<OperationEvent.Identified> unnoted(OperationState state, ServerCapabilities capabilities) {
+        return firstMoves(state).keySet().stream()
+                .filter(master -> state.runIdOf(master).isEmpty())
+                .flatMap(master ->
+                        capabilities.runId(master).map(runId -> new OperationEvent.Identified(master, runId)).stream())
+                .toList();
+    }
+
+    /**
+     * A doubt for each master that may have lost keys, with the number of its first move. Blocks.
+     *
+     * @param withReplaced false if open checks will count the keys at the successors of replaced targets
+     */
+    Map<Reason, Integer> doubts(OperationState state, ClusterTopology now, boolean withReplaced) {
+        Map<Reason, Integer> doubts = new LinkedHashMap<>();
+        firstMoves(state).forEach((master, step) -> {
+            boolean hasRestarted = state.runIdOf(master).isPresent()
+                    ? hasOtherRunId(gateway, state, now, master)
+                    : isYoungerThanOperation(now, master);
+            if (hasRestarted || withReplaced && isReplacedTarget(state, now, master)) {
+                doubts.put(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, master), step);
+            }
+        });
+        return doubts;
+    }
+
+    /** Whether a master without an AOF answers with another {@code run_id} than the journal has. Blocks. */
+    static boolean hasOtherRunId(ClusterGateway gateway, OperationState state, ClusterTopology now, NodeId master) {
+        return state.runIdOf(master)
+                .flatMap(noted -> infoWithoutAof(gateway, now, master)
+                        .flatMap(info -> info.text("run_id"))
+                        .filter(runId -> !runId.equals(noted)))
+                .isPresent();
+    }
+
+    /** For older journals, which have no run ids. */
+    private boolean isYoungerThanOperation(ClusterTopology now, NodeId master) {
+        long elapsedMillis = System.currentTimeMillis() - startedMillis;
+        return infoWithoutAof(gateway, now, master).stream()
+                .flatMapToLong(info -> info.number("uptime_in_seconds").stream())
+                .anyMatch(seconds -> seconds * 1_000 + UPTIME_ERROR_MILLIS < elapsedMillis);
+    }
+
+    private static Optional<InfoReply> infoWithoutAof(ClusterGateway gateway, ClusterTopology now, NodeId master) {
+        return now.node(master)
+                .filter(node -> node.isMaster() && node.isUsable())
+                .map(node -> InfoReply.of(gateway.ask(node.address(), NodeCommand.of("INFO"))))
+                .filter(info -> info.text("run_id").isPresent()
+                        && info.number("aof_enabled").orElse(0) == 0);
+    }
+
+    /** Whether a replica has replaced a target before it was known to have the moved keys. */
+    private static boolean isReplacedTarget(OperationState state, ClusterTopology now, NodeId master) {
+        return state.hasOpenCheck()
+                && state.operation().plan().moves().stream()
+                        .anyMatch(move -> move.target().equals(master))
+                && Successor.of(master, state.operation().before(), now)
+                        .filter(successor -> !successor.id().equals(master))
+                        .isPresent();
+    }
+
+    /** All sources and targets, each with the number of its first move. */
+    private static Map<NodeId, Integer> firstMoves(OperationState state) {
+        Map<NodeId, Integer> masters = new TreeMap<>();
+        for (OperationStep step : state.operation().steps()) {
+            step.move().ifPresent(move -> {
+                masters.putIfAbsent(move.source(), step.number());
+                masters.putIfAbsent(move.target(), step.number());
+            });
+        }
+        return masters;
+    }
+}
