@@ -174,13 +174,7 @@ final class PicturePointer {
         description.map(Tooltip::new).ifPresent(card -> {
             card.setId("message-card");
             card.setWrapText(true);
-
-            // with only a maximum width, a tooltip keeps the height of its unwrapped text
-            card.setOnShown(shown -> {
-                if (card.getWidth() > canvas.getWidth()) {
-                    card.setPrefWidth(canvas.getWidth());
-                }
-            });
+            card.setMaxWidth(canvas.getWidth());
             card.setAutoHide(true);
             Subscription closing = viewModel
                     .moment()
