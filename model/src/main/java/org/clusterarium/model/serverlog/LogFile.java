@@ -46,7 +46,7 @@ public final class LogFile {
     /** The server process that wrote last on each host or in each container. Lines of its child processes are added to it. */
     private final Map<String, Process> parents = new HashMap<>();
 
-    /** A message without a usable time. It gets the time and the process of the next line. */
+    /** A message without a usable time. It gets the time and the process of the next line of a server. */
     private Optional<LogQuote> pending = Optional.empty();
 
     private long lines;
@@ -104,10 +104,12 @@ public final class LogFile {
         }
         if (found.isPresent()) {
             serverLines++;
-            if (pending.isPresent()) {
+            Optional<Remark> remark = RemarkReader.read(found.get(), name, lines);
+            boolean isOfChild = found.get().role() == 'C' && mayBeChild(found.get(), remark);
+            if (pending.isPresent() && !isOfChild) {
                 addPending(pending.get(), found.get());
             }
-            add(found.get(), RemarkReader.read(found.get(), name, lines));
+            add(found.get(), remark);
         } else if (nodes.size() < MAX_NODES && NODE.matcher(line).matches()) {
             nodes.add(line);
         } else if (line.contains("signal-handler") || line.contains(" Port: ")) {

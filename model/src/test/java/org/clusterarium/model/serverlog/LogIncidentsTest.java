@@ -543,6 +543,19 @@ class LogIncidentsTest {
     }
 
     @Test
+    void aSignalJustBeforeTheLineOfAChildBelongsToTheServer() {
+        LogFile file = new LogFile("a.log", ZoneOffset.UTC, Instant.EPOCH);
+        file.add("7:M 04 Mar 2026 10:00:05.000 * Background saving started by pid 9");
+        file.add("7:signal-handler (1772618405) Received SIGTERM scheduling shutdown...");
+        file.add("9:C 04 Mar 2026 10:00:05.100 * DB saved on disk");
+        file.add("7:M 04 Mar 2026 10:00:05.200 * User requested shutdown...");
+
+        assertThat(file.processes())
+                .extracting(process -> process.source.process())
+                .containsExactly(7);
+    }
+
+    @Test
     void theChildThatCannotSaveIsNoFurtherServer() {
         LogFile file = new LogFile("a.log", ZoneOffset.UTC, Instant.parse("2027-01-05T00:00:00Z"));
         file.add("7:M 04 Mar 2026 10:00:00.100 * Ready to accept connections");
