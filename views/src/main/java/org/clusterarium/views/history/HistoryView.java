@@ -125,7 +125,7 @@ public final class HistoryView extends StackPane {
 
         servers.setId("history-servers");
         ScreenReaderText.name(servers, words.text("servers"));
-        Label hint = Parts.label(words.text("chart.hint"), "muted", "small");
+        Label hint = Parts.label("", "muted", "small");
         hint.textProperty()
                 .bind(viewModel
                         .choice()

@@ -246,9 +246,9 @@ public final class HistoryWords {
             return List.of(new Step("", incidents.summary(incident)));
         }
         // a long story must reach the outage that its title names
-        long earlier = lines.stream()
-                .filter(line -> line.timeMicros() < headlineMicros(incident))
-                .count();
+        long outageMicros = headlineMicros(incident);
+        long earlier =
+                lines.stream().filter(line -> line.timeMicros() < outageMicros).count();
         long skipped = Math.clamp(earlier - MAX_SENTENCES / 2, 0, Math.max(0, lines.size() - MAX_SENTENCES));
         Stream<Step> rest = lines.size() > MAX_SENTENCES
                 ? Stream.of(new Step("", text("incident.more", lines.size() - MAX_SENTENCES)))

@@ -83,14 +83,12 @@ final class PicturePointer {
 
     /** Everything about a node in a few lines, for a tooltip and for screen readers. */
     String describe(Actor actor) {
-        return (messages.get(
-                                        "node.title",
-                                        actor.name(),
-                                        actor.address().hostAndPort(),
-                                        actor.role().text()) + "\n"
-                                + actor.note().text())
-                        .strip()
-                + epoch(actor);
+        String title = messages.get(
+                "node.title",
+                actor.name(),
+                actor.address().hostAndPort(),
+                actor.role().text());
+        return (title + "\n" + actor.note().text()).strip() + epoch(actor);
     }
 
     private String epoch(Actor actor) {

@@ -44,7 +44,7 @@ import org.clusterarium.model.topology.SlotSet;
 /**
  * Finds and cleans up what a stopped operation left on the servers: running atomic migrations, and copied keys. Blocks.
  *
- * @param now each node as it describes itself
+ * @param now each node as it describes itself. A silent node is as others see it, and so has no slot marks
  */
 record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopology now) {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
