@@ -152,7 +152,13 @@ public final class OperationState {
         boolean areCountsStale = results().stream().anyMatch(Verification::doubtsKeys);
         return Verification.checks(results()).stream()
                 .filter(check -> !areCountsStale || check.what() != PlanObstacle.CHECKED_KEYS)
+                .filter(check -> check.what() != PlanObstacle.CHECKED_VIEWS || !hasRestartedMaster())
                 .toList();
+    }
+
+    /** Whether a source or target has restarted or was replaced. It can have older keys, and reopen the slots that it had given away. */
+    public boolean hasRestartedMaster() {
+        return results().stream().anyMatch(result -> result.what().what() == PlanObstacle.CHECK_TARGET_RESTARTED);
     }
 
     /** The results of all checks. Of a check that was repeated, only the later one counts. */

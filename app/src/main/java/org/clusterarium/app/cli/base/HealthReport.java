@@ -17,6 +17,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Progress;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Trouble;
@@ -115,7 +116,12 @@ public final class HealthReport {
                 .values()
                 .forEach(what -> console.println("[NOTE] Accepted: " + what + "."));
         if (canBeFixed()) {
-            console.println("cluster fix --dry-run shows a plan that repairs this.");
+            boolean isBlocked =
+                    health.findings().stream().anyMatch(ServiceFinding.OperationUnfinished.class::isInstance);
+            console.println(
+                    isBlocked
+                            ? "The unfinished operation must end first. After that, cluster fix --dry-run shows a plan for what is left."
+                            : "cluster fix --dry-run shows a plan that repairs this.");
         }
         details.run();
         console.println(

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.base.FixHints;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
@@ -32,6 +33,7 @@ import org.clusterarium.model.operation.Remedy;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
@@ -54,6 +56,10 @@ final class OperationReport implements OperationListener {
     private static final String INTERRUPTED =
             "no safe point was reached in time, so the operation is interrupted where it stands. What a server has begun may"
                     + " go on there. To continue, run clusterarium cluster resume HOST:PORT; to undo, add --roll-back.";
+
+    private static final String OLDER_VALUES =
+            "The restarted master may have the older values. Compare these keys at both nodes, and delete the older ones."
+                    + " Do not use --replace if the source has restarted: it overwrites the values at the target.";
 
     private final Console console;
     private final InputStream in;
@@ -223,6 +229,7 @@ final class OperationReport implements OperationListener {
                 printDoubts(state.unverifiedReasons());
                 texts(state.unsaved()).forEach(unsaved -> console.println("Not saved: " + unsaved + "."));
                 texts(state.confirmed()).forEach(check -> console.println("Checked: " + check + "."));
+                printNotes(state);
             }
             for (OperationStep step : state.steps(StepStatus.FAILED)) {
                 console.println("[ERR] Step " + (step.number() + 1) + ": "
@@ -244,6 +251,20 @@ final class OperationReport implements OperationListener {
         }
 
         return isComplete(state) ? 0 : 1;
+    }
+
+    private void printNotes(OperationState state) {
+        Plan plan = state.operation().plan();
+        if (plan.kind() == PlanKind.UNDO
+                && plan.moves().stream().mapToInt(move -> move.slots().size()).sum()
+                        > plan.movedSlots().size()) {
+            console.println(
+                    "[NOTE] Half-moved slots went to their target first, and then back. They and their keys count twice.");
+        }
+        if (state.hasRestartedMaster()) {
+            console.println(
+                    "Run cluster check --deep: a master that loads an older file reopens slots that it had given away.");
+        }
     }
 
     private boolean isComplete(OperationState state) {
@@ -285,7 +306,9 @@ final class OperationReport implements OperationListener {
     private static List<String> remedies(OperationState state) {
         return state.steps(StepStatus.FAILED).stream()
                 .map(step -> reason(state, step))
-                .flatMap(reason -> advice(reason).stream())
+                .flatMap(reason -> state.hasRestartedMaster() && Remedy.of(reason) == Remedy.REPLACE_OR_REMOVE
+                        ? Stream.of(OLDER_VALUES)
+                        : advice(reason).stream())
                 .distinct()
                 .toList();
     }
@@ -335,7 +358,7 @@ final class OperationReport implements OperationListener {
             case NODE ->
                 Optional.of(
                         "If it is a master with replicas and without an AOF, let a replica take over first: a restart would delete their keys too."
-                                + " If none of them does, end this operation with --leave and run cluster failover. Get the node going again.");
+                                + " If none of them does, end this operation with --leave and run cluster failover. Get the node going again, if it is still down.");
             case CLUSTER -> Optional.of("The cluster must serve all slots again first: see cluster check.");
             case NONE -> Optional.empty();
         };

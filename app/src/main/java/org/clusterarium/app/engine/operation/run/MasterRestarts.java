@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Finds the masters of moves that may have lost keys during an operation: they have restarted without an AOF, or a replica has replaced a target.
+ * Finds the masters of moves that may have lost keys during an operation: they have restarted empty or without an AOF, or a replica has replaced a target.
  * The checks of earlier attempts prove nothing about them. Nor did those checks count the keys of slots that were still open.
  */
 final class MasterRestarts {
@@ -52,9 +52,9 @@ final class MasterRestarts {
     Map<Reason, Integer> doubts(OperationState state, ClusterTopology now, boolean withReplaced) {
         Map<Reason, Integer> doubts = new LinkedHashMap<>();
         firstMoves(state).forEach((master, step) -> {
-            boolean hasRestarted = state.runIdOf(master).isPresent()
-                    ? hasOtherRunId(gateway, state, now, master)
-                    : isYoungerThanOperation(now, master);
+            boolean hasRestarted = infoWithoutAof(gateway, now, master)
+                    .filter(info -> hasRestarted(state.runIdOf(master), info))
+                    .isPresent();
             if (hasRestarted || withReplaced && isReplacedTarget(state, now, master)) {
                 doubts.put(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, master), step);
             }
@@ -62,29 +62,33 @@ final class MasterRestarts {
         return doubts;
     }
 
-    /** Whether a master without an AOF answers with another {@code run_id} than the journal has. Blocks. */
-    static boolean hasOtherRunId(ClusterGateway gateway, OperationState state, ClusterTopology now, NodeId master) {
+    /** Whether a master may have older keys than when its moves began, or fewer. One that hides its {@code run_id} may. Blocks. */
+    static boolean mayHaveLostKeys(ClusterGateway gateway, OperationState state, ClusterTopology now, NodeId master) {
         return state.runIdOf(master)
                 .flatMap(noted -> infoWithoutAof(gateway, now, master)
-                        .flatMap(info -> info.text("run_id"))
-                        .filter(runId -> !runId.equals(noted)))
-                .isPresent();
+                        .map(info -> info.text("run_id")
+                                .map(runId -> !runId.equals(noted))
+                                // a silent master without slots has a successor
+                                .orElse(!now.slotsOf(master).isEmpty())))
+                .orElse(false);
     }
 
-    /** For older journals, which have no run ids. */
-    private boolean isYoungerThanOperation(ClusterTopology now, NodeId master) {
+    private boolean hasRestarted(Optional<String> notedRunId, InfoReply info) {
+        if (notedRunId.isPresent()) {
+            return info.text("run_id").isPresent() && !info.text("run_id").equals(notedRunId);
+        }
+        // older journals have no run ids
         long elapsedMillis = System.currentTimeMillis() - startedMillis;
-        return infoWithoutAof(gateway, now, master).stream()
-                .flatMapToLong(info -> info.number("uptime_in_seconds").stream())
+        return info.number("uptime_in_seconds").stream()
                 .anyMatch(seconds -> seconds * 1_000 + UPTIME_ERROR_MILLIS < elapsedMillis);
     }
 
+    /** Empty for a master whose AOF has brought keys back. Has no fields if INFO fails. */
     private static Optional<InfoReply> infoWithoutAof(ClusterGateway gateway, ClusterTopology now, NodeId master) {
         return now.node(master)
                 .filter(node -> node.isMaster() && node.isUsable())
                 .map(node -> InfoReply.of(gateway.ask(node.address(), NodeCommand.of("INFO"))))
-                .filter(info -> info.text("run_id").isPresent()
-                        && info.number("aof_enabled").orElse(0) == 0);
+                .filter(info -> info.number("aof_enabled").orElse(0) == 0 || info.keys() == 0);
     }
 
     /** Whether a replica has replaced a target before it was known to have the moved keys. */

@@ -288,6 +288,7 @@ public final class OperationRun implements AutoCloseable {
         if (!stillRunning.isEmpty()) {
             throw Recovery.rollBackRefused(stillRunning.getFirst());
         }
+        List<Reason> doubts = rollbackDoubts(recovery, now);
         OperationRun back = begin(
                 context,
                 journals.insteadOf(journal.path()),
@@ -297,7 +298,7 @@ public final class OperationRun implements AutoCloseable {
                 pace,
                 rollbackListener);
         try {
-            passDoubtsTo(back, recovery, now);
+            doubts.forEach(doubt -> back.markUnverified(0, doubt));
             int leftOut = recovery.irreversible().size();
             if (leftOut > 0) {
                 back.markUnverified(0, Reason.of(PlanObstacle.UNDONE_IN_PART, leftOut));
@@ -310,14 +311,13 @@ public final class OperationRun implements AutoCloseable {
         }
     }
 
-    /** Gives the doubts about keys to the rollback of this operation. Blocks. */
-    void passDoubtsTo(OperationRun back, Recovery recovery, ClusterTopology now) {
-        restarts.doubts(state, now, true).keySet().forEach(doubt -> back.markUnverified(0, doubt));
-        unfinished(now).rollbackDoubts(recovery).forEach(doubt -> back.markUnverified(0, doubt));
+    /** The doubts about keys that a rollback of this operation inherits. Blocks. */
+    List<Reason> rollbackDoubts(Recovery recovery, ClusterTopology now) {
+        return unfinished(now).rollbackDoubts(recovery, restarts);
     }
 
     /** Marks a step as unverified. The event is written to disk with the next one. */
-    private void markUnverified(int step, Reason why) {
+    void markUnverified(int step, Reason why) {
         journalLater(new OperationEvent.Verified(step, new Verification(Verification.Outcome.UNVERIFIED, why)));
     }
 

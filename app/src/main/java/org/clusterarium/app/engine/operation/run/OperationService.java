@@ -130,12 +130,14 @@ public final class OperationService implements SessionWork {
                 .map(last -> new UnfinishedWork(context.gateway(), last.state(), now)
                         .optionsFor(plan, RunnerOptions.DEFAULT))
                 .orElse(RunnerOptions.DEFAULT);
+        List<Reason> doubts = currentRun()
+                .filter(last -> plan.kind() == PlanKind.UNDO
+                        && !plan.moves().isEmpty()
+                        && last.state().phase() == OperationPhase.CANCELLED)
+                .map(last -> last.rollbackDoubts(last.recovery(views), now))
+                .orElse(List.of());
         OperationRun next = OperationRun.begin(context, journals, plan, now, options, pace, OperationListener.NONE);
-        if (plan.kind() == PlanKind.UNDO && !plan.moves().isEmpty()) {
-            currentRun()
-                    .filter(last -> last.state().phase() == OperationPhase.CANCELLED)
-                    .ifPresent(last -> last.passDoubtsTo(next, last.recovery(views), now));
-        }
+        doubts.forEach(doubt -> next.markUnverified(0, doubt));
         return launch(next, next.attempt(now));
     }
 

@@ -56,7 +56,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                 && state.operation().plan().moves().stream()
                         .map(SlotMove::source)
                         .distinct()
-                        .noneMatch(this::hasRestarted);
+                        .noneMatch(this::mayHaveLostKeys);
         return options.withMove(options.move().withOwnCopies(mayReplace)).withRelayed(uninterruptedMasters());
     }
 
@@ -105,18 +105,19 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                                 .filter(one -> one.isMaster() && one.configEpoch() == master.configEpoch())
                                 .isPresent())
                 .map(ClusterNode::id)
-                .filter(master -> !hasRestarted(master))
+                .filter(master -> !mayHaveLostKeys(master))
                 .collect(Collectors.toSet());
     }
 
     /** The target's copies can be newer than the keys of such a source, or the only ones. */
-    private boolean hasRestarted(NodeId source) {
-        return MasterRestarts.hasOtherRunId(gateway, state, now, source);
+    private boolean mayHaveLostKeys(NodeId source) {
+        return MasterRestarts.mayHaveLostKeys(gateway, state, now, source);
     }
 
     /** Why a rollback cannot count as verified, even if all its own steps pass their checks. */
-    List<Reason> rollbackDoubts(Recovery recovery) {
-        List<Reason> doubts = new ArrayList<>(state.lastingDoubts());
+    List<Reason> rollbackDoubts(Recovery recovery, MasterRestarts restarts) {
+        List<Reason> doubts = new ArrayList<>(restarts.doubts(state, now, true).keySet());
+        doubts.addAll(state.lastingDoubts());
         state.losses().forEach(loss -> doubts.add(Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
         recovery.steps().stream()
                 .filter(advice -> advice.step().move().isPresent())
@@ -257,7 +258,10 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                 .join();
         for (NodeReply reply : replies) {
             if (!reply.isOk()) {
-                throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, target, Reason.fromReply(reply));
+                throw new RefusedException(
+                        reply.answered() ? PlanObstacle.TAKES_IT_NOT : PlanObstacle.GIVES_NO_ANSWER,
+                        target,
+                        Reason.fromReply(reply));
             }
         }
         return replies.getFirst();

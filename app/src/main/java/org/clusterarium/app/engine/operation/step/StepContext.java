@@ -54,6 +54,7 @@ public final class StepContext {
     private final Map<List<NodeId>, VerifiedMoveStep.Route> moveRoutes = new HashMap<>();
     private final Map<NodeId, List<CompletableFuture<Void>>> arrivals = new HashMap<>();
     private final Map<NodeId, DrainingMoveStep.Master> masters = new HashMap<>();
+    private final Map<NodeId, LaggingReplicas> laggingReplicas = new HashMap<>();
     private volatile Executor inbox = Runnable::run;
     private Optional<OperationState> state = Optional.empty();
 
@@ -62,7 +63,7 @@ public final class StepContext {
 
     final HangWatch hangs;
 
-    /** Replicas that did not catch up in time for a check. They are not waited for again. Any thread. */
+    /** Replicas that did not catch up in time for a check. Later checks do not wait for them. Any thread. */
     final Set<NodeId> behind = ConcurrentHashMap.newKeySet();
 
     final TargetWatch targets;
@@ -161,6 +162,10 @@ public final class StepContext {
 
     VerifiedMoveStep.Route route(SlotMove move) {
         return moveRoutes.computeIfAbsent(List.of(move.source(), move.target()), first -> new VerifiedMoveStep.Route());
+    }
+
+    LaggingReplicas laggingReplicas(NodeId target) {
+        return laggingReplicas.computeIfAbsent(target, first -> new LaggingReplicas(this, target));
     }
 
     DrainingMoveStep.Master master(NodeId node) {

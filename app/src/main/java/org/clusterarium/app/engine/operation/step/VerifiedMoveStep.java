@@ -171,6 +171,15 @@ final class VerifiedMoveStep implements Step {
         if (unfinished.isPresent()) {
             throw unfinished.get();
         }
+        awaitReplicas(io, check, found);
+    }
+
+    /** Lets lagging replicas catch up before more keys move, and then repeats the check. */
+    private void awaitReplicas(StepIo io, MoveCheck check, List<Verification> found) {
+        if (found.stream().anyMatch(result -> result.what().what() == PlanObstacle.CHECK_REPLICA_BEHIND)
+                && context.laggingReplicas(move.target()).await(io)) {
+            addResults(io.inBackground(() -> check.repeat(move.target(), replicas(), context.behind)));
+        }
     }
 
     /** A replaced target that wakes up can still take slots. Its shard then has two masters. */

@@ -95,20 +95,30 @@ public final class RefusedCommands {
 
     /** The INFO of a replica, once it has all that its master had. Empty if that takes longer than five seconds, and at once if it refuses the connection. */
     public static Optional<InfoReply> awaitReplica(ClusterGateway gateway, NodeAddress replica, InfoReply ofMaster) {
-        long offset = ofMaster.number("master_repl_offset").orElse(0);
+
         long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
         for (long pause = POLL_INTERVAL.toNanos(); ; pause += pause / 2) {
             NodeReply reply = sendInfo(gateway, replica);
             InfoReply info = InfoReply.of(reply);
-            boolean hasEnded = reply instanceof NodeReply.Unreachable silence && silence.kind() == TroubleKind.REFUSED;
-            if (info.text("master_link_status").equals(Optional.of("up"))
-                    && info.number("slave_repl_offset").orElse(-1) >= offset) {
+            if (hasCaughtUp(info, ofMaster)) {
                 return Optional.of(info);
-            } else if (hasEnded || System.nanoTime() - deadline > 0) {
+            } else if (hasEnded(reply) || System.nanoTime() - deadline > 0) {
                 return Optional.empty();
             }
             LockSupport.parkNanos(pause);
         }
+    }
+
+    /** Whether a replica is linked, and has all that its master had. Both arguments are replies to INFO. */
+    public static boolean hasCaughtUp(InfoReply ofReplica, InfoReply ofMaster) {
+        return ofReplica.text("master_link_status").equals(Optional.of("up"))
+                && ofReplica.number("slave_repl_offset").orElse(-1)
+                        >= ofMaster.number("master_repl_offset").orElse(0);
+    }
+
+    /** Whether a server has refused the connection, which shows that its process has ended. */
+    public static boolean hasEnded(NodeReply reply) {
+        return reply instanceof NodeReply.Unreachable silence && silence.kind() == TroubleKind.REFUSED;
     }
 
     /** The INFO of a server. It has no fields if the server does not answer within two seconds: a replica that hangs must not hold up the work. */

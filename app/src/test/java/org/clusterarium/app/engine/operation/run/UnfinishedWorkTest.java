@@ -73,6 +73,27 @@ class UnfinishedWorkTest {
         assertThat(work.resumeOptions(RunnerOptions.DEFAULT).move().ownCopies()).isFalse();
     }
 
+    @Test
+    void aCopyStaysIfTheSourceHidesWhetherItHasRestarted() {
+        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), "earlier"));
+        cluster.send(0, "ACL", "SETUSER", "default", "-info");
+
+        new UnfinishedWork(gateway, state, now()).removeCopies();
+
+        assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
+    }
+
+    @Test
+    void theOnlyCopyStaysAfterTheSourceHasRestartedWithAnEmptyAof() {
+        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), "earlier"));
+        cluster.server(0).kill();
+        cluster.server(0).startAgainWith("--appendonly", "yes");
+
+        new UnfinishedWork(gateway, state, now()).removeCopies();
+
+        assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
+    }
+
     private OperationState copyKey() {
         ClusterTopology before = now();
         cluster.send(0, "SET", KEY, "value");
