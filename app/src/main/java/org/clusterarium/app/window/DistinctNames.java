@@ -3,6 +3,7 @@ package org.clusterarium.app.window;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Numbers the labs that would have the same name, because the page of all deployments tells them apart by name. Safe for any thread. */
 final class DistinctNames {
@@ -14,8 +15,10 @@ final class DistinctNames {
         names.add(plain);
         return () -> {
             String name = plain.get();
-            long older = names.stream()
-                    .takeWhile(other -> !other.equals(plain))
+            // a lab that has ended asks no others, because the name of its copy contains its own
+            List<Supplier<String>> running = List.copyOf(names);
+            long older = running.stream()
+                    .limit(Math.max(0, running.indexOf(plain)))
                     .filter(other -> other.get().equals(name))
                     .count();
             return older == 0 ? name : name + " (" + (older + 1) + ")";
@@ -24,5 +27,10 @@ final class DistinctNames {
 
     void remove(Supplier<String> plain) {
         names.remove(plain);
+    }
+
+    /** Whether a name is the plain one, with or without a number. */
+    static boolean isFormOf(String plain, String name) {
+        return name.matches(Pattern.quote(plain) + "( \\(\\d+\\))?");
     }
 }

@@ -53,7 +53,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
 
     private final WindowViewModel window;
     private final RunningLabs running;
-    private final DistinctNames names = new DistinctNames();
+
     private final OwnSimulations simulations;
     private final EmbeddedCommandLine embeddedCommandLine = new EmbeddedCommandLine();
 
@@ -147,9 +147,9 @@ public final class OwnLabs implements Labs, AutoCloseable {
         Timeline timeline = session.cluster().timeline();
         Supplier<String> plainName =
                 () -> title.isEmpty() ? name(options, timeline.snapshotAt(Long.MAX_VALUE), running.texts()) : title;
-        session.cluster().setNameSupplier(names.add(plainName));
+        session.cluster().setNameSupplier(running.names().add(plainName));
         Runnable end = () -> {
-            names.remove(plainName);
+            running.names().remove(plainName);
             session.close();
         };
         // before its first snapshot the lab has nothing to show
@@ -185,6 +185,11 @@ public final class OwnLabs implements Labs, AutoCloseable {
     @Override
     public boolean canEnd(Deployment deployment) {
         return running.canEnd(deployment);
+    }
+
+    @Override
+    public boolean isStartedFor(Deployment deployment, NewLab wanted) {
+        return canEnd(deployment) && DistinctNames.isFormOf(wanted.title(), deployment.name());
     }
 
     @Override

@@ -105,9 +105,11 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
                 .orElseGet(() -> SimulatedSession.start(options, OperationService::onLab));
         try {
             VirtualLab lab = session.lab().toCompletableFuture().join();
-            lab.setName(() -> name.apply(running.texts()));
+            Supplier<String> plainName = () -> name.apply(running.texts());
+            lab.setName(running.names().add(plainName));
             sessions.put(lab, session);
             ready.accept(lab, () -> {
+                running.names().remove(plainName);
                 sessions.remove(lab);
                 session.close();
             });

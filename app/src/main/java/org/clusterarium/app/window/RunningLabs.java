@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.shell.Notice;
@@ -19,10 +20,18 @@ final class RunningLabs implements AutoCloseable {
     private final WindowViewModel window;
     private final Map<Deployment, Runnable> running = new LinkedHashMap<>();
     private final List<Thread> ending = new ArrayList<>();
+    private final DistinctNames names = new DistinctNames();
+    /** Counts the labs that were shown without a notice, such as those of lessons. */
+    private final AtomicInteger quickStarts = new AtomicInteger();
+
     private boolean closed;
 
     RunningLabs(WindowViewModel window) {
         this.window = window;
+    }
+
+    DistinctNames names() {
+        return names;
     }
 
     /** Texts in the present language of the window. */
@@ -40,9 +49,10 @@ final class RunningLabs implements AutoCloseable {
         return new Preparation(name, () -> window.moment().deployment().get().equals(Optional.of(from)));
     }
 
-    /** Shows a notice that a new lab or simulation is being prepared, and lets the user cancel it. It is always shown when ready. */
+    /** Shows a notice that a new lab or simulation is being prepared, and lets the user cancel it. If a quicker one overtakes it, it is only offered. */
     StartListener prepare(String name) {
-        return new Preparation(name, () -> true);
+        int before = quickStarts.get();
+        return new Preparation(name, () -> quickStarts.get() == before);
     }
 
     /** Receives the progress and the result of a simulation that is being prepared. */
@@ -126,6 +136,7 @@ final class RunningLabs implements AutoCloseable {
     }
 
     void show(Deployment lab, Runnable end) {
+        quickStarts.incrementAndGet();
         add(lab, end, () -> window.watch(lab));
     }
 

@@ -98,4 +98,21 @@ class OwnLabsTest {
                     .containsExactly("one master, one Sentinel", "one master, one Sentinel (2)");
         }
     }
+
+    @Test
+    void simulationsOfTheSameTitleAreNumberedAndKnownByTheirRequest() {
+        NewLab wanted = new NewLab(NewLab.Kind.SENTINELS, true, 1, 1, 1, 1, 5_000, 7).withTitle("Who is right?");
+        try (OwnLabs labs = new OwnLabs(window)) {
+            labs.start(wanted);
+            labs.start(wanted);
+            Await.until(
+                    "both are shown", () -> isShown() && window.deployments().size() == 2);
+
+            assertThat(window.deployments())
+                    .allMatch(lab -> labs.isStartedFor(lab, wanted))
+                    .noneMatch(lab -> labs.isStartedFor(lab, wanted.withTitle("Who")))
+                    .extracting(Deployment::name)
+                    .containsExactlyInAnyOrder("Who is right?", "Who is right? (2)");
+        }
+    }
 }

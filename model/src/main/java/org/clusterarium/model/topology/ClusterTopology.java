@@ -357,4 +357,9 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
     public NodeId topMaster(NodeId node) {
         return mastersAbove(node).reduce(node, (below, above) -> above);
     }
+
+    /** Whether these are cluster nodes of which none has a slot yet. */
+    public boolean isUnformed() {
+        return has(Capability.SLOTS) && !nodes().isEmpty() && assignedSlots().isEmpty();
+    }
 }

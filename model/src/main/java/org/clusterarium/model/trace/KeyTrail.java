@@ -51,7 +51,7 @@ public record KeyTrail(
     /**
      * The master that should have a write does not have it.
      *
-     * @param timeMicros when that was seen, or when a copy changed afterwards
+     * @param timeMicros when that was seen, or when another node dropped the write afterwards
      * @param master the first one without it: the successor of the one that acknowledged the write, or that one after a restart
      */
     public record Loss(long timeMicros, NodeId master) {}

@@ -126,7 +126,10 @@ final class KeyTrailBuilder {
             Optional<NodeId> source = copy.master()
                     .or(() -> expectedMaster)
                     .filter(other -> isWritten(copy) && !other.equals(copy.node()));
-            hasChanged |= recordValue(copy.node(), copy.value(), seen.timeMicros(), source);
+            boolean hadWrite = Optional.ofNullable(copies.get(copy.node()))
+                    .filter(old -> write.map(Write::value).equals(Optional.of(old.value())))
+                    .isPresent();
+            hasChanged |= recordValue(copy.node(), copy.value(), seen.timeMicros(), source) && hadWrite;
         }
         long lostMicros = loss.isPresent() && !hasChanged ? loss.get().timeMicros() : seen.timeMicros();
         seen.copies().stream()

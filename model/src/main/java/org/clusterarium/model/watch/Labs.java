@@ -10,6 +10,11 @@ public interface Labs {
     /** Whether this is a lab that was started here and can be ended. */
     boolean canEnd(Deployment deployment);
 
+    /** Whether this is the lab that {@link #start} has made for a request with a title. Other labs may have been starting at the same time. */
+    default boolean isStartedFor(Deployment deployment, NewLab wanted) {
+        return canEnd(deployment);
+    }
+
     /** A command line for the servers of a lab; empty for external deployments. */
     default Optional<Terminal> terminal(Deployment deployment) {
         return Optional.empty();

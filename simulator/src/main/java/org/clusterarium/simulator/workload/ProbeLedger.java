@@ -33,6 +33,9 @@ public final class ProbeLedger {
     /** A failed write makes the probe ask for the routes again. It has the answer within this time. */
     private static final long FRESH_ROUTES_MICROS = 1_000_000;
 
+    /** A write soon meets one of more slots than this, and ends their outage. */
+    private static final int FEW_SLOTS = 512;
+
     private static final class TrackedOutage {
         final String node;
         SlotSet slots;
@@ -109,10 +112,18 @@ public final class ProbeLedger {
      */
     public synchronized void endOutagesAt(String node, IntPredicate isWrittenThere, long timeMicros) {
         for (TrackedOutage outage : outages) {
-            if (outage.toMicros.isEmpty() && outage.slots.stream().allMatch(isWrittenThere)) {
+            if (outage.toMicros.isEmpty()
+                    && (outage.slots.stream().allMatch(isWrittenThere) || isSharedOut(outage, isWrittenThere))) {
                 end(outage, node, timeMicros);
             }
         }
+    }
+
+    /** Whether the slots of an outage have all left its node, and some went to this one. Several masters share the slots of a removed master. */
+    private static boolean isSharedOut(TrackedOutage outage, IntPredicate isWrittenThere) {
+        return outage.slots.size() <= FEW_SLOTS
+                && outage.slots.stream().anyMatch(isWrittenThere)
+                && outage.routed.get().isEmpty();
     }
 
     private void end(TrackedOutage outage, String node, long timeMicros) {

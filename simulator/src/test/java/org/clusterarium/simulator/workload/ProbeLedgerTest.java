@@ -267,4 +267,16 @@ class ProbeLedgerTest {
         assertThat(ledger.report().outages())
                 .containsExactly(new ProbeReport.Outage(staying, 1_000, OptionalLong.empty()));
     }
+
+    @Test
+    void theOutageOfARemovedMasterEndsWhenOneOfItsHeirsTakesAWrite() {
+        AtomicReference<SlotSet> routed = new AtomicReference<>(SlotSet.of(new SlotRange(1, 2)));
+        ledger.acknowledged(1, 10, 0, MASTER, 1_000);
+        ledger.refused(1, MASTER, 1_500, routed::get, 2_000);
+        routed.set(SlotSet.EMPTY);
+
+        ledger.endOutagesAt(SUCCESSOR, slot -> slot == 2, 3_000);
+
+        assertThat(ledger.hasOutage()).isFalse();
+    }
 }

@@ -21,6 +21,7 @@ public final class ChallengeViewModel {
     private List<Object> placement = List.of();
     private Optional<Challenge.Verdict> verdict = Optional.empty();
     private boolean isChecking;
+    private boolean hasUncheckedMoves;
     /** Incremented with each move and check, so that a verdict about earlier moves is dropped. */
     private int revision;
 
@@ -57,6 +58,10 @@ public final class ChallengeViewModel {
         return isChecking;
     }
 
+    boolean hasUncheckedMoves() {
+        return hasUncheckedMoves;
+    }
+
     /** Looks for new moves, and for replicas with another master. */
     void refresh() {
         List<Fault> made = Challenge.moves(lab.timeline(), sinceMicros);
@@ -65,6 +70,7 @@ public final class ChallengeViewModel {
                 .<Object>map(ClusterNode::masterId)
                 .toList();
         if (!made.equals(moves) || !masters.equals(placement)) {
+            hasUncheckedMoves = !made.isEmpty() || !placement.isEmpty();
             moves = made;
             placement = masters;
             verdict = Optional.empty();
@@ -79,6 +85,7 @@ public final class ChallengeViewModel {
         refresh();
         int asked = ++revision;
         isChecking = true;
+        hasUncheckedMoves = false;
         verdict = Optional.empty();
         changed.run();
         judge.judge(challenge, lab, sinceMicros)

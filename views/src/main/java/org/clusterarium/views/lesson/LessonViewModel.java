@@ -27,6 +27,7 @@ import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
+import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.model.watch.Terminal;
 import org.clusterarium.views.chaos.MomentSentence;
 import org.clusterarium.views.lesson.Lesson.Choice;
@@ -56,7 +57,7 @@ public final class LessonViewModel {
     private List<String> shownCommands = List.of();
     private Optional<Challenge.Judge> judge = Optional.empty();
     private Optional<ChallengeViewModel> attempt = Optional.empty();
-    private boolean isStarting;
+    private Optional<NewLab> awaitedLab = Optional.empty();
     private boolean wasRunning;
     private long untilRefreshMicros;
 
@@ -197,6 +198,7 @@ public final class LessonViewModel {
         if (isRunning()) {
             return;
         }
+        problem.set("");
         attempt = Optional.empty();
         lesson.get()
                 .ifPresent(given ->
@@ -208,23 +210,24 @@ public final class LessonViewModel {
     private void startLab() {
         windowThread.execute(() -> lesson.get()
                 .ifPresent(given -> labs.getValue().ifPresent(port -> {
-                    isStarting = true;
-                    port.start(given.lab().withTitle(given.title()));
+                    awaitedLab = Optional.of(given.lab().withTitle(given.title()));
+                    awaitedLab.ifPresent(port::start);
                 })));
     }
 
     private void endLab() {
 
-        isStarting = false;
+        awaitedLab = Optional.empty();
         attempt = Optional.empty();
         lab.ifPresent(own -> labs.getValue().ifPresent(port -> port.end(own)));
         lab = Optional.empty();
     }
 
     private void adoptLabIfOurs(Optional<Deployment> deployment) {
-        boolean isOurs = isStarting && deployment.filter(this::isOpen).isPresent();
-        if (isOurs) {
-            isStarting = false;
+        if (deployment.isPresent()
+                && awaitedLab.isPresent()
+                && labs.getValue().orElseThrow().isStartedFor(deployment.get(), awaitedLab.get())) {
+            awaitedLab = Optional.empty();
             lab = deployment;
             changed();
         }
@@ -415,13 +418,17 @@ public final class LessonViewModel {
     }
 
     /**
-     * The next step of a presentation: the rest of a long page, its experiment or answer, then the next page, and after the last page the next lesson. It never skips an
+     * The next step of a presentation: the rest of a long page, its experiment, answer or check, then the next page, and after the last page the next lesson. It never skips an
      * experiment: while one runs, or waits for its lab, it only scrolls.
      */
     public void goForward() {
         if (scroll.test(1)
                 || isRunning()
                 || attempt.filter(ChallengeViewModel::isChecking).isPresent()) {
+            return;
+        }
+        if (attempt.filter(ChallengeViewModel::hasUncheckedMoves).isPresent() && judge.isPresent()) {
+            check();
             return;
         }
         Optional<Lesson> following = lesson.get()

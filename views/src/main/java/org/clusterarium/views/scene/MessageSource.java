@@ -106,7 +106,7 @@ public final class MessageSource {
             MessageKind kind = MessageKind.of(message.type());
             long minFlightMicros = isSlow ? ParticlePositions.SLOW_FLIGHT_MICROS : flightMicros(kind);
             ParticlePositions.at(message, kind.isGossip() ? now : messageMicros, minFlightMicros)
-                    .map(one -> one.about(failSubject(message, scene.events())))
+                    .map(one -> one.about(failSubject(message, scene)))
                     .ifPresent(particles::add);
         }
         return particles;
@@ -121,13 +121,18 @@ public final class MessageSource {
     }
 
     /** The subject of a FAIL message: the node that its sender marked as failed within a second of sending it. */
-    private static Optional<NodeId> failSubject(BusTraffic message, RecentEvents events) {
+    private static Optional<NodeId> failSubject(BusTraffic message, LiveScene scene) {
         if (message.type() != BusMessageType.FAIL) {
             return Optional.empty();
         }
-        return events.verdictsOf(message.from()).stream()
+        // the messages about two nodes of one host fly together, and have room for one label
+        Comparator<TraceEvent.Failed> mastersFirst = Comparator.comparing(it -> scene.actor(it.subject())
+                .filter(actor -> !actor.slots().isEmpty())
+                .isEmpty());
+        return scene.events().verdictsOf(message.from()).stream()
                 .filter(it -> Math.abs(it.timeMicros() - message.timeMicros()) < SECOND)
-                .min(Comparator.comparingLong(it -> Math.abs(it.timeMicros() - message.timeMicros())))
+                .min(Comparator.<TraceEvent.Failed>comparingLong(it -> Math.abs(it.timeMicros() - message.timeMicros()))
+                        .thenComparing(mastersFirst))
                 .map(TraceEvent.Failed::subject);
     }
 

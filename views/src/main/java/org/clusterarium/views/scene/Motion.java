@@ -87,9 +87,11 @@ public final class Motion {
         return messages;
     }
 
-    /** The message nearest to a point, among those whose box is within {@code reach} pixels of it. */
+    /** The message whose label covers a point. Without one, the nearest message among those whose box is within {@code reach} pixels of it. */
     public Optional<Particle> messageAt(double x, double y, double reach) {
+        Optional<Box> label = labelAt(x, y).filter(messages::containsValue);
         return messages.entrySet().stream()
+                .filter(one -> label.map(one.getValue()::equals).orElse(true))
                 .filter(one -> one.getValue().overlap(Box.around(x, y, 2 * reach, 2 * reach)) > 0)
                 .min(Comparator.comparingDouble(one ->
                         Math.hypot(one.getValue().middleX() - x, one.getValue().middleY() - y)))
@@ -98,8 +100,15 @@ public final class Motion {
 
     /** Whether a message's label covers a point. Labels are painted above the nodes. */
     public boolean hasLabelAt(double x, double y) {
+        return labelAt(x, y).isPresent();
+    }
+
+    private Optional<Box> labelAt(double x, double y) {
         return sprites.stream()
-                .anyMatch(sprite -> sprite.hasText() && sprite.box().contains(x, y));
+                .filter(Sprite::hasText)
+                .map(Sprite::box)
+                .filter(box -> box.contains(x, y))
+                .findFirst();
     }
 
     private void addTimerRing(Spot spot, Actor.Kind kind, double fraction) {

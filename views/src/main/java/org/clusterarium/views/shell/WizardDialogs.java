@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.StackPane;
@@ -13,7 +14,6 @@ import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -93,6 +93,11 @@ final class WizardDialogs extends StackPane {
 
     boolean isOpen() {
         return frame.request().get().isPresent();
+    }
+
+    /** Whether an operation blocks the wizards. It follows the polls of the servers. */
+    ObservableValue<Boolean> areBlocked() {
+        return window.moment().snapshot().map(any -> gate.running().isPresent());
     }
 
     WizardGate gate() {
@@ -210,10 +215,9 @@ final class WizardDialogs extends StackPane {
 
     /** The servers of a lab that has no cluster yet. */
     private static List<NodeAddress> emptyLabServers(DeploymentSnapshot now) {
-        boolean isUnformed = now.topology().has(Capability.SLOTS)
-                && now.topology().assignedSlots().isEmpty();
+
         return now.topology().nodes().stream()
-                .filter(any -> isUnformed)
+                .filter(any -> now.topology().isUnformed())
                 .map(node -> node.address().withoutBus())
                 .toList();
     }

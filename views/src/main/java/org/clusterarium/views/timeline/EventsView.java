@@ -1,11 +1,7 @@
 package org.clusterarium.views.timeline;
 
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -34,7 +30,7 @@ public final class EventsView extends StackPane {
     private final Messages texts;
     private final Runnable showPicture;
     private final PageView page;
-    private final DateTimeFormatter clock;
+
     private final Subscription subscription;
 
     /**
@@ -45,8 +41,7 @@ public final class EventsView extends StackPane {
         this.showPicture = showPicture;
         this.viewModel = viewModel;
         this.texts = texts;
-        clock = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", texts.locale())
-                .withZone(ZoneId.systemDefault());
+
         // share the style of the command log
         getStyleClass().add("command-log");
         getStylesheets()
@@ -105,7 +100,7 @@ public final class EventsView extends StackPane {
                         : texts.get(
                                 "events.answer",
                                 entries.size(),
-                                time(entries.getLast()).replaceFirst("\\.\\d+$", "")),
+                                viewModel.time(entries.getLast()).replaceFirst("\\.\\d+$", "")),
                 texts.get("events.about"));
         Entry chosen = list.getSelectionModel().getSelectedItem();
         list.getItems().setAll(entries);
@@ -123,11 +118,7 @@ public final class EventsView extends StackPane {
     }
 
     private String line(Entry entry) {
-        return time(entry) + "  " + entry.text();
-    }
-
-    private String time(Entry entry) {
-        return clock.format(Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(entry.timeMicros())));
+        return viewModel.time(entry) + "  " + entry.text();
     }
 
     /** A row of the list: the event's time, colour and text. */
@@ -149,7 +140,7 @@ public final class EventsView extends StackPane {
             setGraphic(empty ? null : row);
             setAccessibleText(empty ? null : line(entry));
             if (!empty) {
-                time.setText(time(entry));
+                time.setText(viewModel.time(entry));
                 words.setText(entry.text());
                 // italics mark a moment that is not recorded, and so cannot be shown
                 time.setStyle(entry.isRecorded() ? "" : "-fx-font-style: italic;");

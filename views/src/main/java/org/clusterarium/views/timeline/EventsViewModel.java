@@ -1,9 +1,13 @@
 package org.clusterarium.views.timeline;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -29,6 +33,8 @@ public final class EventsViewModel {
 
     private final MomentViewModel moment;
     private final MarkWords words;
+    private final DateTimeFormatter clock =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());
     private final StringProperty filter = new SimpleStringProperty("");
     private final ReadOnlyObjectWrapper<List<Entry>> entries = new ReadOnlyObjectWrapper<>(List.of());
     private final List<Mark> marks = new ArrayList<>();
@@ -43,7 +49,7 @@ public final class EventsViewModel {
         filter.subscribe(value -> publishEntries());
     }
 
-    /** Only events with this text are shown; case does not matter. */
+    /** Only events with this text or time are shown; case does not matter. */
     public StringProperty filter() {
         return filter;
     }
@@ -98,6 +104,10 @@ public final class EventsViewModel {
         publishEntries();
     }
 
+    String time(Entry entry) {
+        return clock.format(Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(entry.timeMicros())));
+    }
+
     private Entry entry(Mark mark, boolean isRecorded) {
         return new Entry(mark.timeMicros(), mark.kind(), words.full(mark), isRecorded);
     }
@@ -107,7 +117,8 @@ public final class EventsViewModel {
         List<Entry> matching = Stream.concat(
                         marks.reversed().stream().map(mark -> entry(mark, true)),
                         marksOfEarlierConnections.stream().map(mark -> entry(mark, false)))
-                .filter(entry -> entry.text().toLowerCase(Locale.ROOT).contains(wanted))
+                .filter(entry -> entry.text().toLowerCase(Locale.ROOT).contains(wanted)
+                        || time(entry).contains(wanted))
                 .toList();
         if (!matching.equals(entries.get())) {
             entries.set(matching);

@@ -46,6 +46,9 @@ public final class TimelineViewModel {
     private final JudgedOutage judgedOutage = new JudgedOutage();
     private TimeWindow window = new TimeWindow(0, FIRST_SPAN_MICROS);
     private boolean isPanned;
+    /** Whether empty servers are yet to become a cluster. They serve no slots, but that is no outage. */
+    private boolean isForming;
+
     private IntConsumer onBeyondRange = direction -> {};
     private Supplier<Map<Long, String>> notes = Map::of;
     private Optional<LaneHistory> history = Optional.empty();
@@ -63,6 +66,7 @@ public final class TimelineViewModel {
             lanesKey = new LanesKey(window, -1, -1);
             lanes = List.of();
             judgedOutage.forget();
+            isForming = false;
             isPanned = false;
             if (moment.isRecording()) {
                 chosen.map(Deployment::timeline).ifPresent(past -> window = TimeWindow.around(past));
@@ -83,6 +87,11 @@ public final class TimelineViewModel {
     public void noteVerdict(HealthState state, Optional<Long> outageSinceMicros) {
         if (moment.live().get() && moment.clock().isEmpty() && !moment.isRecording()) {
             DeploymentSnapshot now = moment.snapshot().get();
+            isForming = now.topology().isUnformed()
+                    || isForming && (state == HealthState.OUTAGE || state == HealthState.UNKNOWN);
+            if (isForming) {
+                return;
+            }
             judgedOutage.note(
                     now.timeMicros(),
                     state,

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import javafx.beans.property.SimpleObjectProperty;
@@ -29,6 +30,7 @@ class LessonViewModelTest {
     private Executor windowThread = Runnable::run;
     private final MomentViewModel moment = new MomentViewModel();
     private final SampleDeployment sample = new SampleDeployment(SampleDeployment.KILL - 1_000_000);
+    private final SampleDeployment foreignLab = new SampleDeployment(SampleDeployment.KILL);
     private final LessonViewModel lesson = new LessonViewModel(
             moment,
             new SimpleObjectProperty<>(Optional.of(new Labs() {
@@ -40,6 +42,11 @@ class LessonViewModelTest {
                 @Override
                 public boolean canEnd(Deployment deployment) {
                     return isLabOpen;
+                }
+
+                @Override
+                public boolean isStartedFor(Deployment deployment, NewLab wanted) {
+                    return !deployment.equals(foreignLab);
                 }
 
                 @Override
@@ -340,5 +347,30 @@ class LessonViewModelTest {
 
         lesson.pulse(1_000_000);
         assertThat(lesson.lesson().get()).isEmpty();
+    }
+
+    @Test
+    void aLabThatWasStartingAlreadyIsNotTakenForTheLessons() {
+        lesson.open(given());
+
+        moment.deployment().set(Optional.of(foreignLab));
+        moment.deployment().set(Optional.of(sample));
+
+        assertThat(lesson.lab()).contains(sample);
+    }
+
+    @Test
+    void theRemoteChecksAChallengeBeforeItTurnsThePage() {
+        lesson.setJudge((challenge, lab, since) -> new CompletableFuture<>());
+        lesson.open(LessonReader.read(
+                "# Title\n## First\n```challenge\nmoves 1\nallow kill\nexpect writes stop\n```\n## Second\nText"));
+        moment.deployment().set(Optional.of(sample));
+        sample.setNow(SampleDeployment.END);
+        lesson.attempt().orElseThrow().refresh();
+
+        lesson.goForward();
+
+        assertThat(lesson.page().get()).isZero();
+        assertThat(lesson.attempt().orElseThrow().isChecking()).isTrue();
     }
 }

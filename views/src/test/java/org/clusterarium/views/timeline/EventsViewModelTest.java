@@ -122,4 +122,16 @@ class EventsViewModelTest {
                 .extracting(EventsViewModel.Entry::text)
                 .containsExactly(NodeNames.of(before).of(node) + ": stopped and removed");
     }
+
+    @Test
+    void anEventIsFoundByItsTime() {
+        sample.setNow(SampleDeployment.END);
+        moment.deployment().set(Optional.of(sample));
+        events.pulse(1_000_000);
+        List<EventsViewModel.Entry> all = events.entries().get();
+
+        events.filter().set(events.time(all.getFirst()));
+
+        assertThat(events.entries().get()).contains(all.getFirst()).doesNotContain(all.getLast());
+    }
 }

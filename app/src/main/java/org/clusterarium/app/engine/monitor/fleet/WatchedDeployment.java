@@ -90,7 +90,9 @@ final class WatchedDeployment {
             return Optional.empty();
         }
         long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime());
-        boolean hasChanged = false;
+        // a lab has another name after a change of its nodes, or of the language
+        boolean hasChanged =
+                status.filter(before -> !before.name().equals(name())).isPresent();
         Optional<OperationState> underWay = underWay();
         if (isOperating != underWay.isPresent()) {
             isOperating = underWay.isPresent();
