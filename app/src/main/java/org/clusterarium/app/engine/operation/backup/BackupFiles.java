@@ -52,6 +52,9 @@ public final class BackupFiles {
     /** The description of a backup that is being replaced. */
     private static final String FORMER_NODES = "nodes.before.json";
 
+    /** Ends the name of a file that replaces one of an earlier backup when all shards are saved. */
+    private static final String STAGED = ".new";
+
     private static final Pattern DATA = Pattern.compile("redis-node-(.*)-(\\d{1,5})-([0-9a-f]{40})\\.rdb");
 
     private static final DateTimeFormatter TIME_IN_NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT);
@@ -63,7 +66,7 @@ public final class BackupFiles {
     }
 
     /**
-     * Blocks until the data are on the disk and have been read back.
+     * Blocks until the data are on the disk and have been read back. An earlier backup of a cluster stays whole until {@link #save(ClusterTopology)}.
      *
      * @return whether a restore can read them
      * @throws RefusedException if they are damaged; an earlier backup in the folder then stays
@@ -76,14 +79,28 @@ public final class BackupFiles {
                 master.host().replace(':', '_'),
                 master.port(),
                 masterId.value()));
-        return write(file, part -> {
+        boolean isStaged = isOfCluster(file) && Files.exists(folder.resolve(NODES));
+        return write(isStaged ? folder.resolve(file.getFileName() + STAGED) : file, part -> {
             try (OutputStream sink = Files.newOutputStream(part)) {
                 data.download(from, sink);
             }
             Verification result = BackupScan.readBack(part, file.getFileName().toString());
-            retire();
+            if (!isStaged) {
+                retire();
+            }
             return result;
         });
+    }
+
+    /** Deletes the data that a failed backup has left beside an earlier one. Call it before the first shard is saved. */
+    public void discardStaged() throws IOException {
+        for (Path file : staged()) {
+            BusyFiles.delete(file);
+        }
+    }
+
+    private List<Path> staged() throws IOException {
+        return files("redis-node-*.rdb" + STAGED);
     }
 
     /** Whether the folder has data files of a backup, even of an unfinished one. */
@@ -117,6 +134,11 @@ public final class BackupFiles {
 
     /** Completes the backup: writes {@code nodes.json} and deletes the replaced backup's files, which would stay behind after a change of master. */
     public void save(ClusterTopology topology) throws IOException {
+        for (Path file : staged()) {
+            retire();
+            String name = file.getFileName().toString();
+            BusyFiles.move(file, folder.resolve(name.substring(0, name.length() - STAGED.length())));
+        }
         for (Path stale : replaced()) {
             BusyFiles.delete(stale);
         }

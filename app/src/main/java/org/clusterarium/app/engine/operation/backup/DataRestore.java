@@ -71,7 +71,7 @@ public final class DataRestore {
         this.progressed = progressed;
     }
 
-    /** Keys that the servers have confirmed; more than there are if some were sent again. */
+    /** Keys that the servers have confirmed. Until the restore is complete, those that were sent again count twice. */
     public long sentKeys() {
         return sentKeys.get();
     }
@@ -110,6 +110,7 @@ public final class DataRestore {
                         throw new RefusedException(missing.get());
                     }
                     if (missing.isEmpty()) {
+                        sentKeys.set(distinctKeys());
                         return true;
                     }
                     continue;
@@ -131,6 +132,13 @@ public final class DataRestore {
             }
         }
         return false;
+    }
+
+    private long distinctKeys() {
+        return sent.values().stream()
+                .flatMapToInt(shard -> Arrays.stream(shard.counts()))
+                .asLongStream()
+                .sum();
     }
 
     /** The function libraries of the backup, without duplicates: every shard's file has all of them. */

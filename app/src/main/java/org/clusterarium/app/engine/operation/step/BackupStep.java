@@ -52,7 +52,12 @@ final class BackupStep {
             StepContext context = io.context();
             NodeAddress read = context.addressOf(step.node());
             NodeAddress master = context.addressOf(step.master());
-            write(io, files -> List.of(files.save(context.servers().data(), read, master, step.master())));
+            write(io, files -> {
+                if (context.plan().steps().getFirst().equals(step)) {
+                    files.discardStaged();
+                }
+                return List.of(files.save(context.servers().data(), read, master, step.master()));
+            });
         }
     }
 

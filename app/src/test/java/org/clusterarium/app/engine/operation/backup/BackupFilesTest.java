@@ -111,9 +111,9 @@ class BackupFilesTest {
 
         save(HEIR, 7001);
         assertThat(names()).as("until the new one is whole").hasSize(4);
-        assertThatThrownBy(() -> new BackupFiles(folder).shards())
-                .as("data of two backups")
-                .hasMessageContaining("never finished");
+        assertThat(new BackupFiles(folder).shards().getFirst().file().toString())
+                .as("the earlier backup")
+                .contains(FORMER.value());
         new BackupFiles(folder).save(CLUSTER);
 
         assertThat(names())
@@ -168,5 +168,18 @@ class BackupFilesTest {
         try (Stream<Path> kept = Files.list(state)) {
             assertThat(kept.map(one -> Files.exists(one.resolve("dump.rdb")))).containsExactly(true, true);
         }
+    }
+
+    @Test
+    void anUnfinishedBackupLeavesTheEarlierOneWhole() throws IOException {
+        BackupFiles files = new BackupFiles(folder);
+        save(FORMER, 7000);
+        files.save(CLUSTER);
+
+        save(FORMER, 7000, image("REDIS0010", 0));
+
+        assertThat(files.shards().getFirst().file()).hasBinaryContent(image("REDIS0009", 0));
+        files.discardStaged();
+        assertThat(names()).hasSize(2);
     }
 }
