@@ -148,11 +148,9 @@ public final class OperationState {
         if (!losses().isEmpty()) {
             return List.of();
         }
-        // the sum of the other steps would read as a statement about all keys
-        boolean areCountsStale = results().stream().anyMatch(Verification::doubtsKeys);
-        return Verification.checks(results()).stream()
-                .filter(check -> !areCountsStale || check.what() != PlanObstacle.CHECKED_KEYS)
-                .filter(check -> check.what() != PlanObstacle.CHECKED_VIEWS || !hasRestartedMaster())
+        List<Verification> results = results();
+        return Verification.checks(results).stream()
+                .filter(check -> results.stream().noneMatch(result -> result.undermines(check)))
                 .toList();
     }
 

@@ -167,6 +167,11 @@ public final class SlotMigration {
         return phase == Phase.TELL_TARGET && isImporting && attempt > 0;
     }
 
+    /** Whether the next request overwrites or deletes copies at the target, because the source should have the newer values. */
+    boolean isAboutToDiscardCopies() {
+        return phase == Phase.DROP_COPIES || phase == Phase.MIGRATE && mayHaveCopies;
+    }
+
     /** Whether it failed before it could delete the copies of a relay. The source has kept the slot, and all its keys. */
     boolean hasLeftCopies() {
         return hasLeftCopies;

@@ -93,6 +93,11 @@ public final class SlotMigrationPipeline {
                         .anyMatch(move -> move.isAboutToAssignTarget() || move.isAboutToAssignTargetAgain());
     }
 
+    /** Whether the next {@link #take} overwrites or deletes copies at the target. */
+    public boolean isAboutToDiscardCopies() {
+        return underWay.isEmpty() && open.values().stream().anyMatch(SlotMigration::isAboutToDiscardCopies);
+    }
+
     /** Fails all open slots, and leaves them as they are. Call it between two waves. */
     public void failOpenSlots(Reason why) {
         for (SlotMigration move : List.copyOf(open.values())) {

@@ -42,8 +42,18 @@ public record Verification(Outcome outcome, Reason what) {
         return what.what() == PlanObstacle.CHECK_UNANSWERED || what.what() == PlanObstacle.CHECK_REPLICA_BEHIND;
     }
 
+    /** Whether a check that has passed for other steps would now read as a statement about all of them. */
+    boolean undermines(Reason check) {
+        return switch (check.what()) {
+            case CHECKED_KEYS -> doubtsKeys() || what.what() == PlanObstacle.CHECK_UNANSWERED;
+            case CHECKED_REPLICAS -> isWorthRepeating() || what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
+            case CHECKED_VIEWS -> what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
+            default -> false;
+        };
+    }
+
     /** Whether moved keys are missing, or may be. */
-    boolean doubtsKeys() {
+    private boolean doubtsKeys() {
         return switch (what.what()) {
             case CHECK_TARGET_RESTARTED, CHECK_FEWER_KEYS, CHECK_NAMES_MISSING, KEYS_LOST -> true;
             default -> false;

@@ -98,6 +98,16 @@ public record InfoReply(Map<String, String> fields) {
         return keysByDatabase().values().stream().mapToLong(Long::longValue).sum();
     }
 
+    /** Whether the server has an append-only file, and keys. Only then can it have survived a restart without a loss. */
+    public boolean hasKeysInAof() {
+        return number("aof_enabled").orElse(0) != 0 && keys() > 0;
+    }
+
+    /** Whether the server has another {@code run_id} than this one, and may have lost keys by that restart. False if it tells none. */
+    public boolean showsLossyRestart(String earlierRunId) {
+        return text("run_id").filter(runId -> !runId.equals(earlierRunId)).isPresent() && !hasKeysInAof();
+    }
+
     /** Whether some key has a time to live. */
     public boolean hasVolatileKeys() {
         return keysByDatabase().keySet().stream()

@@ -223,7 +223,7 @@ public enum PlanObstacle {
     TARGET_FILLS(
             "{0} has room for {1} MB but would get about {2} MB of keys. It would then refuse writes. Raise its maxmemory"),
     SETTING_FILLS("These nodes use too much memory for this {0}, and would delete keys or refuse writes: {1}"),
-    WRITES_NOT_PAUSED("{0} did not pause its writers for the failover. Acknowledged writes can be lost"),
+    WRITES_NOT_PAUSED("{0} may have accepted writes during the failover. Acknowledged writes can be lost"),
     SETTING_STOPS_CLIENTS("With this {0}, clients could no longer write to these nodes: {1}"),
     AOF_UNWRITTEN(
             "node {0} could not write its append-only file, so its configuration file was not changed. Make room on its disk, or leave appendonly off"),
@@ -352,7 +352,7 @@ public enum PlanObstacle {
     NOT_CHECKED("the result of step {0} was not checked"),
     CHECK_INTERRUPTED("the program ended while slots moved, so their keys were not compared"),
     CHECK_NOT_FORGOTTEN("{0} was down, and may bring {1} back when it returns. Remove {1} again in that case"),
-    CHECK_TARGET_RESTARTED("{0} has restarted or was replaced during the move, so some of its keys may be lost"),
+    CHECK_TARGET_RESTARTED("{0} has restarted or was replaced in this time, so some of its keys may be lost"),
     CHECK_UNANSWERED("{0} did not answer the check: {1}"),
     CHECK_REPLICA_BEHIND("replica {0} has not caught up, so it is not known whether it has the moved keys"),
     CHECK_FEWER_KEYS("{0} keys were expected, and {1} were found. Some may be lost, expired, or deleted by clients"),

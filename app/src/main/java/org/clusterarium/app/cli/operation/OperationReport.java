@@ -59,7 +59,7 @@ final class OperationReport implements OperationListener {
 
     private static final String OLDER_VALUES =
             "The restarted master may have the older values. Compare these keys at both nodes, and delete the older ones."
-                    + " Do not use --replace if the source has restarted: it overwrites the values at the target.";
+                    + " cluster resume --replace would let the values of the restarted master win.";
 
     private final Console console;
     private final InputStream in;
@@ -261,7 +261,7 @@ final class OperationReport implements OperationListener {
             console.println(
                     "[NOTE] Half-moved slots went to their target first, and then back. They and their keys count twice.");
         }
-        if (state.hasRestartedMaster()) {
+        if (state.hasRestartedMaster() && !plan.moves().isEmpty()) {
             console.println(
                     "Run cluster check --deep: a master that loads an older file reopens slots that it had given away.");
         }
@@ -305,12 +305,20 @@ final class OperationReport implements OperationListener {
     /** Returns the advice for all failed steps, without duplicates. */
     private static List<String> remedies(OperationState state) {
         return state.steps(StepStatus.FAILED).stream()
-                .map(step -> reason(state, step))
-                .flatMap(reason -> state.hasRestartedMaster() && Remedy.of(reason) == Remedy.REPLACE_OR_REMOVE
+                .flatMap(step -> mayHaveOlderValues(state, step)
                         ? Stream.of(OLDER_VALUES)
-                        : advice(reason).stream())
+                        : advice(reason(state, step)).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Whether a move has failed on keys at its target, and its source has restarted. */
+    private static boolean mayHaveOlderValues(OperationState state, OperationStep failed) {
+        return Remedy.of(reason(state, failed)) == Remedy.REPLACE_OR_REMOVE
+                && failed.move()
+                        .map(move -> Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, move.source()))
+                        .filter(state.unverifiedReasons()::contains)
+                        .isPresent();
     }
 
     private static Reason reason(OperationState state, OperationStep failed) {

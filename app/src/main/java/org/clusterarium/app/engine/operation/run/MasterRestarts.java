@@ -75,7 +75,7 @@ final class MasterRestarts {
 
     private boolean hasRestarted(Optional<String> notedRunId, InfoReply info) {
         if (notedRunId.isPresent()) {
-            return info.text("run_id").isPresent() && !info.text("run_id").equals(notedRunId);
+            return info.showsLossyRestart(notedRunId.get());
         }
         // older journals have no run ids
         long elapsedMillis = System.currentTimeMillis() - startedMillis;
@@ -88,7 +88,7 @@ final class MasterRestarts {
         return now.node(master)
                 .filter(node -> node.isMaster() && node.isUsable())
                 .map(node -> InfoReply.of(gateway.ask(node.address(), NodeCommand.of("INFO"))))
-                .filter(info -> info.number("aof_enabled").orElse(0) == 0 || info.keys() == 0);
+                .filter(info -> !info.hasKeysInAof());
     }
 
     /** Whether a replica has replaced a target before it was known to have the moved keys. */

@@ -16,6 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.step.FindRestartsStep;
 import org.clusterarium.app.engine.operation.step.ReopenSlotsStep;
 import org.clusterarium.app.engine.operation.step.RunningStep;
 import org.clusterarium.app.engine.operation.step.Step;
@@ -133,6 +134,9 @@ public final class OperationRunner {
             handleRepliesAndSend();
             applyPendingStop();
             startReady();
+            if (running.isEmpty() && !context.endsOfMoves().isEmpty()) {
+                findRestarts();
+            }
             // report after starting steps: one that waits for the user sends nothing, so no reply would trigger a
             // report later
             reportProgress();
@@ -162,7 +166,7 @@ public final class OperationRunner {
         }
         context.follow(state, inbox::add);
         for (PlanStep step : recovery.preparation()) {
-            prepare(Step.of(context, step)).ifPresent(why -> {
+            runUnplanned(Step.of(context, step)).failure().ifPresent(why -> {
                 throw new RefusedException(why);
             });
             RolePin.releasedBy(step).ifPresent(node -> journalAndApply(new OperationEvent.Pinned(node, false)));
@@ -182,6 +186,14 @@ public final class OperationRunner {
         return run();
     }
 
+    private void findRestarts() throws IOException {
+        runUnplanned(new FindRestartsStep())
+                .progress()
+                .verifications()
+                .forEach(doubt -> journalAndApply(new OperationEvent.Verified(0, doubt)));
+        applyPendingStop();
+    }
+
     /** Runs a rollback. Blocks, and ends as {@link #run()} does. */
     OperationState rollBack() throws IOException {
         context.follow(state, inbox::add);
@@ -193,13 +205,13 @@ public final class OperationRunner {
         for (PlanStep step : steps) {
             if (step instanceof PlanStep.MoveSlots(var move)) {
                 // if this fails, the move meets the same trouble and reports it
-                prepare(new ReopenSlotsStep(context, move));
+                runUnplanned(new ReopenSlotsStep(context, move));
             }
         }
     }
 
-    /** Runs a step that is not in the journal, and returns why it has failed. Each recovery derives it anew from the nodes' views. */
-    private Optional<Reason> prepare(Step unplanned) throws IOException {
+    /** Runs a step that is not in the journal, such as one that each recovery derives anew. Returns when it has ended. */
+    private RunningStep runUnplanned(Step unplanned) throws IOException {
         RunningStep step = RunningStep.start(context, unplanned);
         while (!step.isFinished()) {
             handleRepliesAndSend();
@@ -207,7 +219,7 @@ public final class OperationRunner {
                 step.stop();
             }
         }
-        return step.failure();
+        return step;
     }
 
     /** Repeats an open check. It waits for replies on another thread, because simulated time passes only while this thread works. */

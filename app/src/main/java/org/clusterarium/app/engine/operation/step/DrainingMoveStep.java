@@ -1,5 +1,7 @@
 package org.clusterarium.app.engine.operation.step;
 
+import static org.clusterarium.app.engine.operation.verify.RefusedCommands.hasEnded;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.RolePin;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -178,10 +179,5 @@ final class DrainingMoveStep implements Step {
     private boolean showsDrained(NodeReply view) {
         return ServerQuery.views(List.of(view)).stream()
                 .anyMatch(seen -> seen.topology().slotsOf(move.source()).isEmpty());
-    }
-
-    /** Whether the process has ended, and the pin with it. */
-    private static boolean hasEnded(NodeReply reply) {
-        return reply instanceof NodeReply.Unreachable silence && silence.kind() == TroubleKind.REFUSED;
     }
 }

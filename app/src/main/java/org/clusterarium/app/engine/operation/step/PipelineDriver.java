@@ -47,6 +47,8 @@ final class PipelineDriver implements StepIo.Machine {
     /** Whether the source was checked since the last wave. */
     private boolean isSourceChecked;
 
+    private boolean isRestartChecked;
+
     /** Why the target gave no view for the next wave. Its requests then count as failed attempts, and are not sent. */
     private Optional<NodeReply> missingView = Optional.empty();
 
@@ -64,7 +66,7 @@ final class PipelineDriver implements StepIo.Machine {
 
     @Override
     public boolean send() {
-        if (awaitsEvictionCheck() || awaitsSourceCheck()) {
+        if (awaitsEvictionCheck() || awaitsRestartCheck() || awaitsSourceCheck()) {
             return false;
         }
         MigrateQueue queue = context.queue(move.source());
@@ -89,8 +91,39 @@ final class PipelineDriver implements StepIo.Machine {
         List<Request> wave = pipeline.take(queue.size());
         if (!wave.isEmpty()) {
             isSourceChecked = false;
+            isRestartChecked = false;
         }
         return wave;
+    }
+
+    /** A lost reply can mean that the source has restarted. The copies at the target are then newer than its keys, or the only ones. */
+    private boolean awaitsRestartCheck() {
+        if (!isRestartChecked
+                && pipeline.isAboutToDiscardCopies()
+                && context.capabilities().runId(move.source()).isPresent()) {
+            isRestartChecked = true;
+            isChecking = true;
+            context.gateway()
+                    .sendAll(context.addressOf(move.source()), List.of(StepIo.INFO))
+                    .thenApply(replies -> whyCopiesMustStay(replies.getFirst()))
+                    .exceptionally(failure -> Optional.of(Reason.of(failure)))
+                    .thenAcceptAsync(
+                            why -> {
+                                why.ifPresent(pipeline::failOpenSlots);
+                                isChecking = false;
+                            },
+                            context.inbox());
+        }
+        return isChecking;
+    }
+
+    private Optional<Reason> whyCopiesMustStay(NodeReply infoOfSource) {
+        if (!infoOfSource.isOk()) {
+            return Optional.of(Reason.of(PlanObstacle.SOURCE_SAYS, Reason.fromReply(infoOfSource)));
+        }
+        return context.hasRestarted(move.source(), infoOfSource)
+                ? Optional.of(Reason.of(PlanObstacle.RESTARTED_SINCE, move.source()))
+                : Optional.empty();
     }
 
     /** A successor of the source serves the slots that the source has emptied. If the target took them now, the writes to that successor would be lost. */

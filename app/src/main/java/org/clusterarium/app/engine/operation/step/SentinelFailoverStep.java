@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +77,9 @@ final class SentinelFailoverStep implements Step {
 
     private boolean hasSteppedDown;
 
+    /** The {@code run_id} with which each of the two servers has first answered. */
+    private final Map<NodeAddress, String> runIds = new HashMap<>();
+
     SentinelFailoverStep(StepContext context, SentinelStep.FailOver step) {
         this.context = context;
         this.step = step;
@@ -96,6 +100,13 @@ final class SentinelFailoverStep implements Step {
         FailoverPoll first = findMaster(io);
         requireOneName(io, first);
         requireNoRestart(first);
+        noteRestarts(io, first);
+        if (first.isPromoted()
+                && step.mode() == FailoverMode.ORDERLY
+                && first.masterInfo().isPresent()) {
+            // the pause of an interrupted attempt may have run out
+            markUnverified(io, PlanObstacle.WRITES_NOT_PAUSED);
+        }
         // if the step fails, closing sends CLIENT UNPAUSE
         try (WritePause pause = new WritePause(io, master, PAUSE)) {
             FailoverPoll poll = first;
@@ -300,6 +311,7 @@ final class SentinelFailoverStep implements Step {
         while (true) {
             io.sleepThroughStop(io.shortPause());
             FailoverPoll poll = poll(io, true);
+            noteRestarts(io, poll);
             requireUnderWay(io, poll);
             boolean areWritesWaiting = !poll.isPromoted()
                     && poll.masterInfo().isPresent()
@@ -340,6 +352,29 @@ final class SentinelFailoverStep implements Step {
         }
         pause.unpauseAfter(List.of());
         return new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS);
+    }
+
+    /** Doubts the result if one of the two servers has restarted. Throws if the old master would then copy a new master that has lost keys. */
+    private void noteRestarts(StepIo io, FailoverPoll poll) {
+        if (hasRestarted(poll.master(), poll.replies().get(1))) {
+            markUnverified(io, PlanObstacle.CHECK_TARGET_RESTARTED);
+        }
+        // a server that comes back as a replica gets its keys from the master again
+        if (hasRestarted(replica, poll.replies().getFirst()) && poll.isReplicaMaster()) {
+            io.progress().verifications =
+                    List.of(Verification.unverified(PlanObstacle.CHECK_TARGET_RESTARTED, replica.hostAndPort()));
+            if (!poll.isMasterDemoted() && !poll.isInSync()) {
+                throw new RefusedException(PlanObstacle.LAST_COPY, master);
+            }
+        }
+    }
+
+    private boolean hasRestarted(NodeAddress server, NodeReply reply) {
+        InfoReply info = InfoReply.of(reply);
+        return info.text("run_id")
+                .map(runId -> runIds.computeIfAbsent(server, first -> runId))
+                .filter(info::showsLossyRestart)
+                .isPresent();
     }
 
     /** A master that has restarted during earlier steps may have emptied its replicas, so that the preview no longer holds. */

@@ -23,11 +23,13 @@ import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.app.engine.operation.verify.ServerReader;
 import org.clusterarium.app.engine.operation.verify.TargetWatch;
 import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -172,6 +174,14 @@ public final class StepContext {
         return masters.computeIfAbsent(node, first -> new DrainingMoveStep.Master(now.slotsOf(node)));
     }
 
+    /** The sources and targets of the moves that have begun, if their {@code run_id} is known. */
+    public List<NodeId> endsOfMoves() {
+        return masters.keySet().stream()
+                .filter(node -> capabilities.runId(node).isPresent())
+                .sorted()
+                .toList();
+    }
+
     /** The moves to a master that are sending keys now. Each completes when it has ended. */
     List<CompletableFuture<Void>> arrivals(NodeId target) {
         return arrivals.computeIfAbsent(target, first -> new ArrayList<>());
@@ -191,6 +201,14 @@ public final class StepContext {
         NodeId target =
                 Successor.of(check.target(), before, now).map(ClusterNode::id).orElse(check.target());
         return check.repeat(target, replicasOf(target), behind);
+    }
+
+    /** Whether a reply to INFO shows that a node has restarted during this attempt, and may have lost keys. */
+    boolean hasRestarted(NodeId node, NodeReply info) {
+        return capabilities
+                .runId(node)
+                .filter(InfoReply.of(info)::showsLossyRestart)
+                .isPresent();
     }
 
     /** The usable replicas of a master. */

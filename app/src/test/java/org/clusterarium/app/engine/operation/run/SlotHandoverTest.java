@@ -173,6 +173,30 @@ class SlotHandoverTest {
         assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(PlanObstacle.KEYS_UNCONFIRMED);
     }
 
+    @Test
+    void aSourceThatRestartsWithAnOlderValueDoesNotOverwriteTheTarget() throws IOException {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+
+        OperationState end = move((line, send) -> {
+            if (!line.contains(" MIGRATE ") || !isFirst.getAndSet(false)) {
+                return send.get();
+            }
+            cluster.send(0, "SAVE");
+            cluster.send(0, "SET", KEY, "newer");
+            send.get();
+            cluster.server(0).kill();
+            cluster.server(0).startAgain();
+            Await.until(
+                    "it serves again",
+                    () -> cluster.server(0).ask("CLUSTER", "INFO").contains("cluster_state:ok"));
+            return NodeReply.Unreachable.CLOSED;
+        });
+
+        assertThat(end.unverifiedReasons()).contains(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, id(0)));
+        cluster.send(1, "CLUSTER", "SETSLOT", "0", "NODE", id(1).value());
+        assertThat(cluster.server(1).ask("GET", KEY)).isEqualTo("newer");
+    }
+
     @ParameterizedTest
     @CsvSource({"INCR, new", "DEL, ''"})
     void otherKeysAtTheSuccessorOfTheTargetLeaveADoubt(String command, String prefix) throws IOException {

@@ -9,6 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.operation.OperationContext;
@@ -189,6 +190,41 @@ class WaitingStepsTest {
         clock.pass(1);
 
         assertThat(step.failure().orElseThrow().text()).contains("twice, as 10.0.0.3:6379 and db.example:6379");
+    }
+
+    @Test
+    void theOldMasterDoesNotFollowANewOneThatHasRestartedEmpty() {
+        AtomicBoolean hasFailedOver = new AtomicBoolean();
+        StepContext context = context(
+                command -> CompletableFuture.completedStage(
+                        switch (command.text(command.size() == 1 ? 0 : 1)) {
+                            case "INFO" ->
+                                NodeReply.Text.of(
+                                        hasFailedOver.get()
+                                                ? "run_id:second\nrole:master"
+                                                : "run_id:first\nrole:slave");
+                            case "FAILOVER" -> {
+                                hasFailedOver.set(true);
+                                yield NodeReply.Text.OK;
+                            }
+                            default ->
+                                new NodeReply.Array(List.of(NodeReply.Text.of("10.0.0.2"), NodeReply.Text.of("6379")));
+                        }),
+                "run_id:old\nrole:master\nmaster_repl_offset:100");
+
+        RunningStep step = start(
+                context,
+                new SentinelStep.FailOver(
+                        "shop",
+                        AWAY,
+                        OTHER,
+                        FailoverMode.FORCE,
+                        100,
+                        false,
+                        List.of(new NodeAddress("10.0.0.1", 26379, 0))));
+        clock.pass(1);
+
+        assertThat(step.failure()).contains(Reason.of(PlanObstacle.LAST_COPY, OTHER));
     }
 
     private record TwoNodes(Function<NodeCommand, CompletionStage<NodeReply>> away, String other)
