@@ -2,9 +2,13 @@ package org.clusterarium.app.window;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -113,6 +117,20 @@ class OwnLabsTest {
                     .noneMatch(lab -> labs.isStartedFor(lab, wanted.withTitle("Who")))
                     .extracting(Deployment::name)
                     .containsExactlyInAnyOrder("Who is right?", "Who is right? (2)");
+        }
+    }
+
+    @Test
+    void aFaultOfAnUnknownHostIsNotRecorded() {
+        try (OwnLabs labs = new OwnLabs(window)) {
+            labs.start(new NewLab(NewLab.Kind.CLUSTER, true, 3, 3, 0, 0, 2_000, 7));
+            Await.until("the simulation is shown", this::isShown);
+            Deployment lab = window.deployments().getFirst();
+
+            assertThat(lab.lab().orElseThrow().inject(new Fault.Partition(List.of("host09"))))
+                    .failsWithin(Duration.ofSeconds(30));
+
+            assertThat(lab.timeline().events(0, Long.MAX_VALUE)).noneMatch(TraceEvent.FaultInjected.class::isInstance);
         }
     }
 }

@@ -116,6 +116,32 @@ public final class FixPlanner {
             return new FixPlan(
                     builder().build(), List.of(Reason.of(PlanObstacle.KEYS_UNCOUNTED, inQuestion, silent.get())));
         }
+        List<Reason> cuts = unnoticedFailovers();
+        if (!cuts.isEmpty()) {
+            return new FixPlan(builder().build(), cuts);
+        }
+        return repairs(inQuestion);
+    }
+
+    /** Finds masters that are cut off from the replica that has replaced them. They refuse to give it slots, and step down by themselves when they hear it again. */
+    private List<Reason> unnoticedFailovers() {
+        return request.observation().views().stream()
+                .flatMap(view -> view.topology().replicasOf(view.observer()).stream()
+                        .filter(replica -> !replica.isUsable()
+                                && !ownSlots(replica.id())
+                                        .and(ownSlots(view.observer()))
+                                        .isEmpty())
+                        .map(successor -> Reason.of(PlanObstacle.BUS_IS_DEAF, view.observer(), successor.id())))
+                .toList();
+    }
+
+    private SlotSet ownSlots(NodeId node) {
+        return SlotSet.union(request.observation().views().stream()
+                .filter(view -> view.observer().equals(node))
+                .map(view -> view.topology().slotsOf(node)));
+    }
+
+    private FixPlan repairs(SlotSet inQuestion) {
         inQuestion.stream().forEach(this::diagnose);
         damage.contestedByOwner()
                 .forEach((owner, slots) ->

@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
@@ -113,7 +114,7 @@ public record PlanStaleness(List<Difference> differences) {
 
     /**
      * Returns a copy that also blocks by what polls show: a restart during a plan with premises, a repair by another tool, new keys that it would delete, or a silent end of a move or candidate of a failover.
-     * It also reports a target that refuses writes.
+     * It also reports a target that refuses writes, and replicas that have failed or returned.
      *
      * @param then the survey of the plan
      */
@@ -142,9 +143,22 @@ public record PlanStaleness(List<Difference> differences) {
                 .map(SlotMove::target)
                 .filter(now.refusals()::containsKey)
                 .map(target -> difference(false, PlanObstacle.REFUSES_WRITES_NOW, target));
-        return new PlanStaleness(Stream.of(differences.stream(), changes, silent, refusing)
-                .flatMap(some -> some)
-                .distinct()
-                .toList());
+        return new PlanStaleness(
+                Stream.of(differences.stream(), changes, silent, refusing, changedReplicas(plan, then, now))
+                        .flatMap(some -> some)
+                        .distinct()
+                        .toList());
+    }
+
+    /** The risks of a move depend on the replicas that could take over. */
+    private static Stream<Difference> changedReplicas(Plan plan, ClusterPicture then, DeploymentSnapshot now) {
+        return then.topology().nodes().stream()
+                .filter(node -> !plan.moves().isEmpty()
+                        && node.isReplica()
+                        && now.nodes().containsKey(node.id()))
+                .map(ClusterNode::id)
+                .filter(node -> then.facts().containsKey(node) != now.answers(node))
+                .map(node -> difference(
+                        false, now.answers(node) ? PlanObstacle.LOST_NODE_ANSWERS : PlanObstacle.UNREACHABLE, node));
     }
 }

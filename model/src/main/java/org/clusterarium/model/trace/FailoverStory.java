@@ -25,6 +25,8 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
     /** Symptoms further apart than this belong to separate incidents, if the deployment was healthy between them. */
     private static final long MIN_INCIDENT_GAP_MICROS = 10_000_000;
 
+    private static final long FORMING_MICROS = 5_000_000;
+
     private static final Set<String> SENTINEL_SIGNS =
             Set.of("+sdown", "+odown", "+try-failover", "+switch-master", "+tilt", "+reboot");
 
@@ -225,7 +227,15 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
     private static boolean losesSlots(Timeline timeline, TraceEvent.CoverageChanged change) {
         DeploymentSnapshot before = timeline.snapshotAt(change.timeMicros() - 1);
         return before.timeMicros() < change.timeMicros()
-                && change.coveredSlots() < before.health().coveredSlots().size();
+                && change.coveredSlots() < before.health().coveredSlots().size()
+                && !isForming(timeline, change.timeMicros());
+    }
+
+    /** While new nodes meet, each knows other slots, so that the coverage goes up and down. */
+    private static boolean isForming(Timeline timeline, long micros) {
+        return timeline.snapshotAt(Math.max(timeline.startMicros(), micros - FORMING_MICROS))
+                .topology()
+                .isUnformed();
     }
 
     private static boolean hasSilentOwner(DeploymentSnapshot snapshot) {

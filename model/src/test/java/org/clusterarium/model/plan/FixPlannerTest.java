@@ -14,6 +14,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
@@ -303,5 +304,24 @@ class FixPlannerTest {
                 ClusterObservation.of(views),
                 new SlotHoldings(Map.of()),
                 withUnreachableMasters ? Set.of(FixOption.GIVE_UP_SLOTS) : Set.of()));
+    }
+
+    @Test
+    void aMasterThatIsCutOffFromItsSuccessorGetsNoPlan() {
+        String view = "%s 10.0.0.1:1@2 %s - 0 0 1 connected %s\n%s 10.0.0.2:1@2 %s 0 0 2 connected %s\n";
+        List<NodeView> views = List.of(
+                new NodeView(
+                        id(0),
+                        ClusterNodesParser.parse(
+                                view.formatted(id(0), "myself,master", "0-16383", id(1), "slave,fail? " + id(0), ""))),
+                new NodeView(
+                        id(1),
+                        ClusterNodesParser.parse(
+                                view.formatted(id(0), "master,fail", "", id(1), "myself,master -", "0-16383"))));
+
+        FixPlan fix = FixPlanner.plan(new FixRequest(ClusterObservation.of(views), SlotHoldings.NONE, Set.of()));
+
+        assertThat(fix.plan().steps()).isEmpty();
+        assertThat(fix.left()).containsExactly(Reason.of(PlanObstacle.BUS_IS_DEAF, id(0), id(1)));
     }
 }

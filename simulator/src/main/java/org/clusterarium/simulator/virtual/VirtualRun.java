@@ -229,7 +229,7 @@ public final class VirtualRun {
         return processes;
     }
 
-    /** Sets the listener that is called right before each fault takes effect. */
+    /** Sets the listener that learns of each valid fault before any node does. */
     void setOnFault(Consumer<Fault> listener) {
         onFault = listener;
     }
@@ -351,12 +351,15 @@ public final class VirtualRun {
 
     private void inject(Fault fault) {
         ProcessFaults<RuntimeException, SimulatedProcess> faults = new ProcessFaults<>(hosts(), processes);
-        List<SimulatedProcess> targets =
-                fault instanceof Fault.OfProcesses ofProcesses ? faults.targets(ofProcesses) : List.of();
-        onFault.accept(fault);
         switch (fault) {
-            case Fault.Lasting lasting -> injector.inject(lasting);
+            case Fault.Lasting lasting -> {
+                // the injector refuses an unknown host, and that fault must not be recorded
+                injector.inject(lasting);
+                onFault.accept(fault);
+            }
             case Fault.OfProcesses ofProcesses -> {
+                List<SimulatedProcess> targets = faults.targets(ofProcesses);
+                onFault.accept(fault);
                 if (fault instanceof Fault.HealAll) {
                     injector.healLastingFaults(scenario.network());
                 } else if (fault instanceof Fault.MoveHost move) {

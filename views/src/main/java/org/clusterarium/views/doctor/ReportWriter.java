@@ -124,6 +124,14 @@ final class ReportWriter {
         return diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
     }
 
+    private Optional<String> whyNoPlan(Diagnosis diagnosis, NodeNames names) {
+        return diagnosis
+                .repair()
+                .filter(any -> !hasRepairPlan(diagnosis))
+                .flatMap(made -> made.fix().left().stream().findFirst())
+                .map(why -> texts.get("help.noPlan", new ReasonWords(texts.locale(), names::of).of(why)));
+    }
+
     /** Puts last copies first, because the repairs of other findings can delete their keys. The finding of the headline follows. */
     private static List<Finding> byUrgency(List<Finding> all) {
         return all.stream()
@@ -188,7 +196,9 @@ final class ReportWriter {
                 words.severity(finding.severity()),
                 what,
                 words.why(finding),
-                words.help(finding),
+                finding.remedy() == Finding.Remedy.FIX
+                        ? whyNoPlan(diagnosis, names).orElse(words.help(finding))
+                        : words.help(finding),
                 evidence(finding, words, diagnosis),
                 links,
                 FindingSubjects.slot(finding),

@@ -17,15 +17,21 @@ final class ClusterChanges {
 
     private ClusterChanges() {}
 
-    /** Whether a survey still has the members and the slot map of a snapshot, and key counts that are close enough for a preview. */
+    /** Whether a survey still has the members, the failures and the slot map of a snapshot, and key counts that are close enough for a preview. */
     static boolean matches(ClusterPicture surveyed, DeploymentSnapshot now) {
         DeploymentIdentity before = DeploymentIdentity.of(surveyed.topology());
         DeploymentIdentity after = DeploymentIdentity.of(ClusterObservation.mergedTopology(now));
         return before.nodes().equals(after.nodes())
                 && before.slotMapHash() == after.slotMapHash()
+                && surveyed.topology().nodes().stream().allMatch(node -> hasSameState(node, surveyed, now))
                 && surveyed.facts().entrySet().stream()
                         .allMatch(node -> hasSimilarKeyCount(
                                 now, node.getKey(), node.getValue().keys()));
+    }
+
+    private static boolean hasSameState(ClusterNode node, ClusterPicture surveyed, DeploymentSnapshot now) {
+        boolean wasUp = node.isUsable() && surveyed.facts().containsKey(node.id());
+        return wasUp == (now.topology().isUsable(node.id()) && now.answers(node.id()));
     }
 
     private static boolean hasSimilarKeyCount(DeploymentSnapshot snapshot, NodeId node, long keysThen) {

@@ -165,7 +165,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         boolean isOvertaken = stuck.kind.isFailoverPhase()
                 && stuck.kind.compareTo(Kind.SUSPECTED) >= 0
                 && stuck.kind != Kind.PROMOTED
-                && phases.stream().anyMatch(phase -> phase.kind == Kind.REPAIRED);
+                && phases.stream().anyMatch(phase -> phase.kind == Kind.REPAIRED || phase.kind == Kind.BACK);
         if (stuck.kind != Kind.STUCK && !isOvertaken) {
             return phases;
         }

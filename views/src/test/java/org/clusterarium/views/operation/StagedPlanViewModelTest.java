@@ -288,4 +288,16 @@ class StagedPlanViewModelTest {
         assertThat(((PlanStep.Failover) plan().plan().steps().getFirst()).master())
                 .isEqualTo(SampleDeployment.HOST01_6382);
     }
+
+    @Test
+    void aFailureMakesTheSurveyOutdatedAndShowsInAStagedMove() {
+        staged.stageSlots(SOME, HOST03_6381);
+        DeploymentSnapshot failed =
+                new SampleDeployment(SampleDeployment.END).timeline().snapshotAt(SampleDeployment.FAIL);
+
+        assertThat(ClusterChanges.matches(plan().picture(), failed)).isFalse();
+        assertThat(plan().seenWith(failed).staleness().differences())
+                .contains(new PlanStaleness.Difference(
+                        false, Reason.of(PlanObstacle.UNREACHABLE, SampleDeployment.HOST02_6382)));
+    }
 }
