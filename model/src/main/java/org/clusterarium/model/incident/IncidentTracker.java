@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProcessState;
 
 /**
  * Detects the incidents of one deployment from its polls. An incident begins when a server fails or a new finding appears, and ends when all that is gone again.
@@ -34,10 +35,21 @@ public final class IncidentTracker {
 
     private Optional<Watch> watch = Optional.empty();
     private boolean isOperating;
+    private boolean isForming;
     /** The last sleep that no poll has followed yet. */
     private Optional<IncidentFact.Gap> sleep = Optional.empty();
     /** When the first snapshot after a gap was taken; empty once watching has gone on. */
     private OptionalLong wokeMicros = OptionalLong.empty();
+
+    /** Whether the empty servers of a lab are yet to become a cluster. Real servers without slots may have lost them, so they count at once. */
+    private boolean awaitsCluster(DeploymentSnapshot poll, Health health) {
+        if (poll.topology().isUnformed()
+                && poll.hosts().stream().anyMatch(host -> host.state() != ProcessState.UNKNOWN)) {
+            isForming = true;
+            return true;
+        }
+        return isForming && health.state() == HealthState.OUTAGE;
+    }
 
     /** Compares each poll with the one before it. */
     private final class Watch {
@@ -157,6 +169,9 @@ public final class IncidentTracker {
      * @param health of the deployment at that poll
      */
     public void note(DeploymentSnapshot snapshot, Health health) {
+        if (watch.isEmpty() && awaitsCluster(snapshot, health)) {
+            return;
+        }
         PollResult now = PollResult.of(snapshot);
         Watch current = watch.orElseGet(() -> new Watch(now));
         watch = Optional.of(current);

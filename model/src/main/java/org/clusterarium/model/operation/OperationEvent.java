@@ -42,6 +42,10 @@ public sealed interface OperationEvent {
     @WireName("Identified")
     record Identified(NodeId master, String runId) implements OperationEvent {}
 
+    /** The absolute path of the folder that a backup writes to. A later process resumes it there. */
+    @WireName("Saving")
+    record Saving(String folder) implements OperationEvent {}
+
     /** A node is about to get a {@link RolePin}, or no longer has it. */
     @WireName("Pinned")
     record Pinned(NodeId node, boolean isPinned) implements OperationEvent {}

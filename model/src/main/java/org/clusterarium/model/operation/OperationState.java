@@ -138,6 +138,13 @@ public final class OperationState {
                 .findFirst();
     }
 
+    /** The folder in which a backup has begun; empty before that, and for other operations. */
+    public Optional<String> backupFolder() {
+        return eventsOf(OperationEvent.Saving.class)
+                .map(OperationEvent.Saving::folder)
+                .findFirst();
+    }
+
     /** The recorded states of servers that were handed over for a restart, in order. */
     public List<OperationEvent.Noted> notes() {
         return eventsOf(OperationEvent.Noted.class).toList();
@@ -378,6 +385,7 @@ public final class OperationState {
             case OperationEvent.Noted noted -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Identified identified ->
                 new OperationState(operation, statuses, reasons, request, then);
+            case OperationEvent.Saving saving -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Pinned pinned -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Verified verified -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Done done -> step(done.step(), StepStatus.DONE, true, then);

@@ -187,8 +187,7 @@ public enum PlanObstacle {
     OLD_MASTER_LOCKED_OUT(
             "{0} could not log in to {1} after the failover, so it would copy nothing. Set its masterauth first"),
     NO_MEMBER_YET("Only members of the cluster can take slots. Try again in a minute: {0}"),
-    NOT_WHOLE(
-            "The cluster has errors that must be fixed before slots can move. Plan a fix first. Errors on the page Findings: {0}"),
+    NOT_WHOLE("The cluster has errors that must be fixed before slots can move. Errors on the page Findings: {0}"),
     NO_RIGHTS(
             "Nothing was changed, because this user lacks permissions for the plan. This command grants them:\n{0}\nRun it on {1}. If the servers have an ACL file, run ACL SAVE afterwards. At a managed service, use the tools of the provider instead"),
     NO_COMMAND(

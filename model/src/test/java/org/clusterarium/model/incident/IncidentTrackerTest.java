@@ -27,6 +27,7 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
@@ -34,6 +35,7 @@ import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -1366,5 +1368,27 @@ class IncidentTrackerTest {
         poll(10);
 
         assertThat(tracker.incidents()).isEmpty();
+    }
+
+    @Test
+    void theEmptyServersOfALabHaveNoIncident() {
+        ClusterTopology empty = topology.with(topology.nodes().stream()
+                .map(node -> node.asMaster(SlotSet.EMPTY))
+                .toList());
+        List<HostStatus> hosts =
+                List.of(new HostStatus(new Host("host01", "127.0.0.11"), ProcessState.RUNNING, 0, List.of()));
+        findings = List.of(new SlotFinding.SlotsWithoutOwner(SlotSet.ALL));
+        tracker.note(
+                new DeploymentSnapshot(
+                        now, empty, hosts, Map.of(), new ClusterHealth(false, SlotSet.EMPTY, 0), ProbeReport.NONE),
+                Health.of(findings, Health.Circumstances.DEFAULT));
+        poll(30);
+        assertThat(tracker.incidents()).isEmpty();
+
+        findings = List.of();
+        poll(30);
+        dead = Set.of(M1);
+        poll(30);
+        assertThat(tracker.incidents()).hasSize(1);
     }
 }

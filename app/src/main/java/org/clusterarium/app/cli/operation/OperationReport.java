@@ -352,8 +352,8 @@ final class OperationReport implements OperationListener {
         return switch (remedy) {
             case REPLACE_OR_REMOVE ->
                 Optional.of(
-                        "Look at these keys. cluster resume --replace lets those of the owner win;"
-                                + " keys that only the target has are kept, even if clients have deleted them at the owner. A rollback keeps them too.");
+                        "Look at these keys. cluster resume --replace lets those of the owner win, even older ones that it has loaded at a restart."
+                                + " Keys that only the target has are kept, even if clients have deleted them at the owner. A rollback keeps them too.");
             case MORE_MEMORY ->
                 Optional.of("The target is full (maxmemory): give it more memory. Slots that are open are served.");
             case WRITES ->

@@ -357,4 +357,31 @@ class RestoreCommandTest {
             assertThat(keys(target)).isEmpty();
         }
     }
+
+    @Test
+    void anInterruptedBackupGoesOnInItsOwnFolder() throws IOException {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
+            String seed = cluster.addresses().getFirst().hostAndPort();
+            assertThat(commands.execute("cluster", "backup", seed, backup.toString()))
+                    .isZero();
+            Files.delete(backup.resolve("nodes.json"));
+            try (Stream<Path> files = Files.walk(folder)) {
+                Path journal = files.filter(file -> file.toString().endsWith(".journal"))
+                        .findFirst()
+                        .orElseThrow();
+                // as if the process had died before the end of the first step
+                Files.write(
+                        journal,
+                        Files.readAllLines(journal).stream()
+                                .takeWhile(line -> !line.contains(" verified "))
+                                .toList());
+            }
+
+            assertThat(commands.execute("cluster", "resume", seed))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(backup.resolve("nodes.json")).exists();
+        }
+    }
 }

@@ -9,6 +9,7 @@ import org.clusterarium.app.engine.operation.backup.BackupFiles;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
+import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -28,7 +29,8 @@ final class BackupStep {
     }
 
     private static void write(StepIo io, Content content) {
-        Path folder = io.context().servers().backups();
+        Path folder = io.context().backupFolder();
+        io.journal(new OperationEvent.Saving(folder.toAbsolutePath().toString()));
         io.progress().verifications = io.inBackground(() -> {
             try {
                 return content.to(new BackupFiles(folder));

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -249,6 +250,11 @@ public final class StepContext {
     /** The deployment when the operation began. */
     ClusterTopology before() {
         return state.map(known -> known.operation().before()).orElse(now);
+    }
+
+    /** The folder in which a backup has begun, or else that for a new one. */
+    Path backupFolder() {
+        return state.flatMap(OperationState::backupFolder).map(Path::of).orElse(servers.backups());
     }
 
     /** What earlier steps have noted of servers that were handed over. */
