@@ -77,6 +77,7 @@ public final class ExperimentArguments {
             "--shutdown",
             "--copy",
             "--replace",
+            "--keep-target",
             "--roll-back",
             "--leave");
 

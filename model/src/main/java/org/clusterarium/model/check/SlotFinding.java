@@ -131,6 +131,11 @@ public sealed interface SlotFinding extends Finding {
     @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.FIX)
     @WireName("KeysHidden")
     record KeysHidden(NodeId node, long keys) implements SlotFinding {
+        @Override
+        public boolean blocksMoves() {
+            return false;
+        }
+
         /** Returns the finding for a server; empty if it hides no key. */
         public static Optional<KeysHidden> of(NodeId node, ServerState facts) {
             return facts.hiddenKeys() > 0 ? Optional.of(new KeysHidden(node, facts.hiddenKeys())) : Optional.empty();
@@ -158,7 +163,12 @@ public sealed interface SlotFinding extends Finding {
      */
     @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
     @WireName("KeysStranded")
-    record KeysStranded(NodeId node, NodeId owner, SlotSet slots, long keys) implements SlotFinding {}
+    record KeysStranded(NodeId node, NodeId owner, SlotSet slots, long keys) implements SlotFinding {
+        @Override
+        public boolean blocksMoves() {
+            return false;
+        }
+    }
 
     /** Slots were open during an outage that seems to be over. Their keys have not been counted since, so some may be {@linkplain KeysStranded stranded}. */
     @Judgement(area = Area.SLOTS, state = HealthState.UNKNOWN, remedy = Remedy.WAIT)

@@ -207,6 +207,11 @@ public record Plan(
         return new RecordFile<>("Plan", Plan.class, new TextLimits(300_000, 100_000, 0));
     }
 
+    /** Whether it may start only if every slot has one living owner, and none is open. A repair or a rollback also moves slots in a damaged cluster. */
+    public boolean needsWholeCluster() {
+        return kind != PlanKind.FIX && kind != PlanKind.UNDO && !moves().isEmpty();
+    }
+
     /** Whether keys may stay on a node that does not own their slot, so that a person must look for them afterwards. */
     public boolean mayLeaveStrayKeys() {
         return steps.stream()

@@ -437,7 +437,7 @@ public enum PlanObstacle {
     OTHER_VERSION("node {0} runs {1}, expected {2}"),
     OTHER_SETTINGS("node {0} came back with other settings: {1}"),
     SETTING_DIFFERS("{0} is {1}, expected {2}"),
-    STARTED_EMPTY("node {0} came back without its {1} keys"),
+    STARTED_EMPTY("node {0} came back without its {1} keys. A sync can bring them back, but it loaded none"),
     GIVES_NO_ANSWER("node {0} does not answer: {1}"),
     KEYS_WITHOUT_OWNER("node {0} does not answer, or has keys in slots that will have no owner"),
     NOT_COMPARABLE("they cannot be compared with those of the owner"),

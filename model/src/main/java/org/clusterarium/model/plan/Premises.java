@@ -38,9 +38,11 @@ public final class Premises {
                 .anyMatch(node -> !picture.facts().containsKey(node.id()));
         // a node that joins a cluster takes nothing from a silent one
         boolean countsOnSilence = hasSilentNode && kind != PlanKind.ADD_NODE;
-        return KINDS.contains(kind)
-                && !picture.facts().isEmpty()
-                && (countsOnSilence || !topology.has(Capability.SHARDS));
+        // a backup only needs the run ids: it must not save a shard that has just restarted empty
+        return kind == PlanKind.BACKUP
+                || KINDS.contains(kind)
+                        && !picture.facts().isEmpty()
+                        && (countsOnSilence || !topology.has(Capability.SHARDS));
     }
 
     /** Describes a node with all that a plan takes for granted about it. */

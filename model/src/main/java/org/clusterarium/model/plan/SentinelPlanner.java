@@ -310,7 +310,7 @@ public final class SentinelPlanner {
         }
         SentinelPlanner planner = new SentinelPlanner(picture);
         int all = planner.reports.all().size();
-        if (option.equalsIgnoreCase(QUORUM) && value.matches("[0-9]{1,9}") && Integer.parseInt(value) > all) {
+        if (quorumOf(option, value) > all) {
             throw new RefusedException(PlanObstacle.BAD_QUORUM, all, value);
         }
         for (SentinelReports.Opinion one : planner.opinions(name)) {
@@ -347,5 +347,10 @@ public final class SentinelPlanner {
             throw new RefusedException(PlanObstacle.NOT_WATCHED, name, String.join(", ", reports.masterNames()));
         }
         return opinions;
+    }
+
+    /** The quorum that SENTINEL SET would set; 0 for another option, or a value that is no number. */
+    public static int quorumOf(String option, String value) {
+        return option.equalsIgnoreCase(QUORUM) && value.matches("[0-9]{1,9}") ? Integer.parseInt(value) : 0;
     }
 }

@@ -3,6 +3,7 @@ package org.clusterarium.model.preview;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -29,8 +30,8 @@ public record MoveContents(SlotFigures figures, List<Risk> risks) {
                 new SlotFigures(figures.keys().or(known::keys), figures.bytes().or(known::bytes), known.traffic()));
     }
 
-    /** Returns a copy with a risk for each move whose target holds stray keys of its slots. Only a check of the whole cluster finds such keys. */
-    public MoveContents withKeysInTheWay(Plan plan, List<Finding> findings) {
+    /** Returns a copy with the risks that only a check of the whole cluster finds: stray keys at a target, and an outage that blocks all moves. */
+    public MoveContents withFindings(Plan plan, List<Finding> findings) {
         List<Risk> all = new ArrayList<>(risks);
         for (Finding finding : findings) {
             if (finding instanceof SlotFinding.StrayKeys stray) {
@@ -40,6 +41,8 @@ public record MoveContents(SlotFigures figures, List<Risk> risks) {
                         .reduce(SlotSet::plus)
                         .filter(slots -> !slots.isEmpty())
                         .ifPresent(slots -> all.add(new Risk.KeysInTheWay(stray.node(), slots)));
+            } else if (plan.needsWholeCluster() && finding.blocksMoves() && finding.state() == HealthState.OUTAGE) {
+                all.add(new Risk.MovesBlocked(finding));
             }
         }
         return new MoveContents(figures, all);

@@ -285,6 +285,11 @@ public sealed interface Risk {
     @Rated(Level.MEDIUM)
     record KeysInTheWay(NodeId target, SlotSet slots) implements Risk {}
 
+    /** Slots have no living owner, or several. A move is refused while that lasts. */
+    @WireName("MovesBlocked")
+    @Rated(Level.MEDIUM)
+    record MovesBlocked(Finding finding) implements Risk {}
+
     /** Undo cannot revert this step, or only in part. */
     @WireName("Irreversible")
     @Rated(Level.LOW)

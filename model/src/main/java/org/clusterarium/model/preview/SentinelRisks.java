@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.SentinelCheck;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -32,6 +35,7 @@ final class SentinelRisks {
             when picture.factsOf(AddressId.of(monitor.master())).logins().needsPassword() ->
                 List.of(new Risk.SentinelLacksPassword(AddressId.of(monitor.master()), monitor.name()));
             case SentinelStep.Reset reset -> ofReset(reset);
+            case SentinelStep.Set set -> ofQuorum(set);
             case SentinelStep.Remove remove
             when plan.kind() == PlanKind.REMOVE_NODE ->
                 SentinelCheck.tooFewWithout(reports, remove.name(), remove.sentinel())
@@ -44,6 +48,16 @@ final class SentinelRisks {
                         .orElse(List.of());
             default -> List.of();
         };
+    }
+
+    /** Warns of a quorum that the living Sentinels cannot reach. */
+    private List<Risk> ofQuorum(SentinelStep.Set set) {
+        int usable = FailoverOutlook.of(reports, set.name()).usable()
+                + plan.joiningSentinels().size();
+        int quorum = SentinelPlanner.quorumOf(set.option(), set.value());
+        return usable > 0 && quorum > usable
+                ? List.of(new Risk.Placement(new SentinelFinding.QuorumLost(set.name(), usable, quorum)))
+                : List.of();
     }
 
     private List<Risk> ofRepointing(SentinelStep.Remove remove, NodeId master) {

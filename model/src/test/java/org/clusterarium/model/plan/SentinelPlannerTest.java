@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
@@ -397,5 +398,16 @@ class SentinelPlannerTest {
         return PlanPreview.of(
                         SentinelPlanner.monitor(picture, "shop", Sentinels.server(9), 2), picture, MoveRates.DEFAULT)
                 .risks();
+    }
+
+    @Test
+    void aQuorumAboveTheLivingSentinelsIsARisk() {
+        ClusterPicture picture = picture(new Sentinels(4).dead(4));
+        Function<String, List<Risk>> risks = quorum -> PlanPreview.of(
+                        SentinelPlanner.set(picture, NAME, "quorum", quorum), picture, MoveRates.DEFAULT)
+                .risks();
+
+        assertThat(risks.apply("4")).containsExactly(new Risk.Placement(new SentinelFinding.QuorumLost(NAME, 3, 4)));
+        assertThat(risks.apply("3")).isEmpty();
     }
 }

@@ -71,11 +71,7 @@ class MoverTroubleTest {
     void keysThatTheTargetAlreadyHasAreNotReplacedBeforeTheUserAllowsIt() throws IOException {
         CliNode source = cluster.node(0);
         CliNode target = cluster.node(1);
-        List<String> plan = new ArrayList<>(List.of(Program.reshard(source, target, 1)));
-        plan.addAll(List.of("--dry-run", "--json"));
-        int slot = Integer.parseInt(program.run(plan.toArray(String[]::new))
-                .output()
-                .replaceFirst("(?s).*\"slots\":\"\\[([0-9]+)]\".*", "$1"));
+        int slot = nextSlot(source, target);
         String key = keyOf(slot);
         strayKeyAt(source, target, key, slot);
         Program.Outcome refused = program.run(Program.reshard(source, target, 1));
@@ -91,6 +87,34 @@ class MoverTroubleTest {
         assertThat(allowed.code()).as(allowed.output()).isZero();
         assertThat(target.cli("GET", key)).isEqualTo("owner's");
         assertThat(target.cli("DEL", key)).isEqualTo("1");
+        whole().of(writer);
+    }
+
+    @Test
+    void theValuesOfTheTargetWinIfTheUserSaysSo() throws IOException {
+        CliNode source = cluster.node(0);
+        CliNode target = cluster.node(1);
+        int slot = nextSlot(source, target);
+        String key = keyOf(slot);
+        String unmoved = "{" + key + "}unmoved";
+        strayKeyAt(source, target, key, slot);
+        assertThat(source.cli("SET", unmoved, "only here")).isEqualTo("OK");
+        assertThat(target.cli("CLUSTER", "SETSLOT", "" + slot, "IMPORTING", source.id()))
+                .isEqualTo("OK");
+        assertThat(source.cli("CLUSTER", "SETSLOT", "" + slot, "MIGRATING", target.id()))
+                .isEqualTo("OK");
+
+        assertThat(program.run("cluster", "fix", source.address(), "--yes").output())
+                .contains("BUSYKEY", "--keep-target");
+        assertThat(program.run("cluster", "resume", source.address(), "--keep-target", "--replace")
+                        .output())
+                .contains("cannot be combined");
+        Program.Outcome kept = program.run("cluster", "resume", source.address(), "--keep-target");
+
+        assertThat(kept.code()).as(kept.output()).isZero();
+        assertThat(target.cli("GET", key)).isEqualTo("stray");
+        assertThat(target.cli("GET", unmoved)).isEqualTo("only here");
+        assertThat(target.cli("DEL", key, unmoved)).isEqualTo("2");
         whole().of(writer);
     }
 
@@ -259,5 +283,14 @@ class MoverTroubleTest {
 
     private static Wholeness whole() {
         return new Wholeness(cluster.nodes(), "");
+    }
+
+    /** The slot that a reshard of one slot would move. */
+    private int nextSlot(CliNode source, CliNode target) throws IOException {
+        List<String> plan = new ArrayList<>(List.of(Program.reshard(source, target, 1)));
+        plan.addAll(List.of("--dry-run", "--json"));
+        return Integer.parseInt(program.run(plan.toArray(String[]::new))
+                .output()
+                .replaceFirst("(?s).*\"slots\":\"\\[([0-9]+)]\".*", "$1"));
     }
 }

@@ -123,4 +123,9 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
      * @param text its source lines in the lesson
      */
     public record ChallengeBlock(Challenge challenge, String text) implements Block {}
+
+    /** Whether the page with this index, from 0, has a question. False after the last page. */
+    public boolean asksOn(int page) {
+        return page < pages.size() && !pages.get(page).choices().isEmpty();
+    }
 }

@@ -82,7 +82,7 @@ public final class LessonView extends VBox {
         SteadyScroll.of(scroll);
         VBox.setVgrow(scroll, Priority.ALWAYS);
         back = button("back", () -> viewModel.turnPage(-1));
-        next = button("next", () -> viewModel.turnPage(1));
+        next = button("next", this::turnForward);
         back.setGraphic(new FontIcon("mdi2c-chevron-left"));
         next.setGraphic(new FontIcon("mdi2c-chevron-right"));
         List.of(back, next).forEach(turn -> turn.setContentDisplay(ContentDisplay.TEXT_ONLY));
@@ -117,6 +117,14 @@ public final class LessonView extends VBox {
 
     public void dispose() {
         updates.unsubscribe();
+    }
+
+    private void turnForward() {
+        boolean skips = viewModel.pendingExperiment().isPresent();
+        viewModel.turnPage(1);
+        if (skips) {
+            viewModel.showProblem(texts.get("skipped"));
+        }
     }
 
     private void show() {

@@ -290,9 +290,7 @@ public final class LessonViewModel {
     }
 
     private boolean asksNext() {
-        return lesson.get().stream()
-                .flatMap(given -> given.pages().stream().skip(page.get() + 1L).limit(1))
-                .anyMatch(next -> !next.choices().isEmpty());
+        return lesson.get().filter(given -> given.asksOn(page.get() + 1)).isPresent();
     }
 
     private Optional<ExperimentRun.Result> latestResult() {
@@ -419,9 +417,12 @@ public final class LessonViewModel {
 
     /**
      * The next step of a presentation: the rest of a long page, its experiment, answer or check, then the next page, and after the last page the next lesson. It never skips an
-     * experiment: while one runs, or waits for its lab, it only scrolls.
+     * experiment: while one runs, or waits for its lab, it only scrolls and ends a pause.
      */
     public void goForward() {
+        if (isRunning() && !moment.playing().get()) {
+            moment.togglePlaying();
+        }
         if (scroll.test(1)
                 || isRunning()
                 || attempt.filter(ChallengeViewModel::isChecking).isPresent()) {
@@ -440,7 +441,7 @@ public final class LessonViewModel {
                         this::begin, isAsking() ? () -> reveal(current().choices()) : leavePage);
     }
 
-    private Optional<Experiment> pendingExperiment() {
+    Optional<Experiment> pendingExperiment() {
         return lesson.get()
                 .flatMap(given -> current().experiment())
                 .filter(experiment -> run(experiment).isEmpty());

@@ -201,7 +201,7 @@ final class RunningView extends VBox {
     private void showButtons(OperationSummary operation) {
         String contentKey = operation.phase()
                 + operation.progress().state().operation().id()
-                + hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY)
+                + hasMetForeignKeys(operation)
                 + needsNewPlan(operation);
         if (contentKey.equals(shownButtons)) {
             return;
@@ -215,7 +215,7 @@ final class RunningView extends VBox {
         Button undo = context.buttonWithHelp("running.undo", "mdi2u-undo-variant", model::stageUndo);
         Button close = context.button("running.close", "", model::dismiss);
         Button end = context.buttonWithHelp("running.end", "", model::end);
-        boolean failsAgain = hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY)
+        boolean failsAgain = hasMetForeignKeys(operation)
                 || needsNewPlan(operation)
                 || !operation.progress().state().losses().isEmpty();
         boolean canUndo = operation.canBeUndone();
@@ -250,7 +250,15 @@ final class RunningView extends VBox {
         if (needsNewPlan(operation)) {
             return words.get("running.failed.roleChanged");
         }
+        if (hasFailedWith(operation, PlanObstacle.FOREIGN_KEY)) {
+            return words.get("running.failed.twoValues");
+        }
         return hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY) ? words.get("running.failed.keysInTheWay") : "";
+    }
+
+    private static boolean hasMetForeignKeys(OperationSummary operation) {
+        return hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY)
+                || hasFailedWith(operation, PlanObstacle.FOREIGN_KEY);
     }
 
     private static boolean hasFailedWith(OperationSummary operation, PlanObstacle obstacle) {

@@ -441,7 +441,7 @@ public final class StagedPlanViewModel {
                     if (scanProgress.isWanted()) {
                         stopKeyScan();
                         if (found != null) {
-                            MoveContents contents = found.withKeysInTheWay(plan.get(), findings.get());
+                            MoveContents contents = found.withFindings(plan.get(), findings.get());
                             staged.set(staged.get().map(one -> one.with(contents, moment.moveRates())));
                         }
                     }

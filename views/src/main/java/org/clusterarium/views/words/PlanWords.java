@@ -174,6 +174,7 @@ public final class PlanWords {
         // One table, because the compiler then checks that each risk has its arguments.
         return switch (risk) {
             case Risk.Placement(var finding) -> new Object[] {findings.what(finding)};
+            case Risk.MovesBlocked(var finding) -> new Object[] {findings.what(finding)};
             case Risk.DuringMaintenance(var host, var away, var found) ->
                 of(
                         host.isEmpty() ? away : host,

@@ -373,4 +373,18 @@ class LessonViewModelTest {
         assertThat(lesson.page().get()).isZero();
         assertThat(lesson.attempt().orElseThrow().isChecking()).isTrue();
     }
+
+    @Test
+    void theRemoteEndsAPauseInAnExperiment() {
+        lesson.open(given());
+        moment.deployment().set(Optional.of(sample));
+        lesson.goForward();
+        lesson.goForward();
+        moment.togglePlaying();
+        assertThat(moment.playing().get()).isFalse();
+
+        lesson.goForward();
+
+        assertThat(moment.playing().get()).isTrue();
+    }
 }

@@ -300,4 +300,14 @@ class StagedPlanViewModelTest {
                 .contains(new PlanStaleness.Difference(
                         false, Reason.of(PlanObstacle.UNREACHABLE, SampleDeployment.HOST02_6382)));
     }
+
+    @Test
+    void aMoveInASplitBrainSaysThatItCannotStart() {
+        SlotFinding split = new SlotFinding.SlotsClaimedTwice(List.of(HOST02_6381, HOST03_6381), SOME);
+        staged.setFindings(() -> List.of(split));
+
+        staged.stageSlots(SOME, HOST02_6381);
+
+        assertThat(plan().preview().risks()).contains(new Risk.MovesBlocked(split));
+    }
 }

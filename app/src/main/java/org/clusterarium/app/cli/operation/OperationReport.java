@@ -58,8 +58,8 @@ final class OperationReport implements OperationListener {
                     + " go on there. To continue, run clusterarium cluster resume HOST:PORT; to undo, add --roll-back.";
 
     private static final String OLDER_VALUES =
-            "The restarted master may have the older values. Compare these keys at both nodes, and delete the older ones."
-                    + " cluster resume --replace would let the values of the restarted master win.";
+            "The restarted master may have the older values. cluster resume --keep-target keeps those of the target."
+                    + " That loses what clients have written to these keys since the restart. --replace would let the values of the restarted master win.";
 
     private final Console console;
     private final InputStream in;
@@ -98,15 +98,16 @@ final class OperationReport implements OperationListener {
         synchronized (this) {
             currentRun = run;
         }
-        int exit;
         try (SafeStop ignored = new SafeStop(run::pause, INTERRUPTED)) {
-            exit = printResult(work.run(), run.journal(), run.progress().problem());
+            OperationState state = work.run();
+            List<String> strays = state.phase() == OperationPhase.DONE
+                            && state.operation().plan().mayLeaveStrayKeys()
+                    ? strayKeys(session)
+                    : List.of();
+            int exit = printResult(state, run.journal(), run.progress().problem(), !strays.isEmpty());
+            strays.forEach(console::warn);
+            return strays.isEmpty() ? exit : 1;
         }
-        return run.state().phase() == OperationPhase.DONE
-                        && run.state().operation().plan().mayLeaveStrayKeys()
-                        && warnAboutStrayKeys(session)
-                ? 1
-                : exit;
     }
 
     /** Cancels an operation that failed before its first change, so that it does not block the next one. */
@@ -202,7 +203,7 @@ final class OperationReport implements OperationListener {
     }
 
     /** Prints the result of the operation. Returns 0 if it is complete, otherwise 1. */
-    private int printResult(OperationState state, Path journal, Optional<Reason> obstacle) {
+    private int printResult(OperationState state, Path journal, Optional<Reason> obstacle, boolean hasStrayKeys) {
         if (isTerminal) {
             console.note("");
         }
@@ -218,13 +219,13 @@ final class OperationReport implements OperationListener {
                     : !state.operation().plan().moves().isEmpty();
             int steps = state.steps(StepStatus.DONE).size();
             String what = moves
-                    ? Counted.of(slots, "slot")
-                            + (spansFailover || state.isOutdated() ? "" : " with " + Counted.of(keys, "key")) + " moved"
+                    ? Counted.of(slots, "slot") + (knowsMovedKeys(state) ? " with " + Counted.of(keys, "key") : "")
+                            + " moved"
                     : steps + " of "
                             + Counted.of(state.operation().steps().size(), "step") + " done"
                             + (keys > 0 ? ", " + Counted.of(keys, "key") + " brought" : "")
                             + (foundKeys > 0 ? ", " + Counted.of(foundKeys, "key") + " already there" : "");
-            console.printf("%s %s in %.2f s.%n", mark(state), what, seconds);
+            console.printf("%s %s in %.2f s.%n", mark(state, hasStrayKeys), what, seconds);
             if (phase == OperationPhase.DONE) {
                 printDoubts(state.unverifiedReasons());
                 texts(state.unsaved()).forEach(unsaved -> console.println("Not saved: " + unsaved + "."));
@@ -271,12 +272,23 @@ final class OperationReport implements OperationListener {
         return state.phase() == OperationPhase.DONE && !state.isPartialRollback();
     }
 
-    private static String mark(OperationState state) {
+    /** An atomic migration counts its keys at the target, so a target that has failed gives too few. */
+    private boolean knowsMovedKeys(OperationState state) {
+        return !spansFailover
+                && !state.isOutdated()
+                && !state.hasRestartedMaster()
+                && state.unverifiedReasons().stream().noneMatch(doubt -> doubt.what() == PlanObstacle.CHECK_UNANSWERED);
+    }
+
+    private static String mark(OperationState state, boolean hasStrayKeys) {
         if (state.phase() == OperationPhase.DONE && state.isPartialRollback()) {
             return "[WARNING] Undone in part:";
         }
         if (!state.isVerified()) {
             return state.phase() == OperationPhase.DONE ? "[WARNING] Done, not verified:" : "[STOPPED]";
+        }
+        if (hasStrayKeys) {
+            return "[WARNING] Done, but keys stay on wrong nodes:";
         }
         // a server without a configuration file cannot save the value, so that is not a failure
         boolean isSaved = state.unsaved().stream().allMatch(why -> why.what() == PlanObstacle.CHECKED_NO_FILE);
@@ -329,7 +341,8 @@ final class OperationReport implements OperationListener {
         return switch (reason.what()) {
             case KEY_EXISTS -> Optional.of("cluster resume --replace overwrites such keys with those of the source.");
             case KEYS_ONLY_THERE -> Optional.of("If you do not need them: cluster add-node --replica --discard-keys.");
-            case RESTARTED_SINCE -> Optional.of("Check its keys. Then roll back, and make a new plan.");
+            case RESTARTED_SINCE ->
+                Optional.of("Check its keys. Then roll back if something was changed, and make a new plan.");
             default -> advice(Remedy.of(reason));
         };
     }
@@ -353,6 +366,7 @@ final class OperationReport implements OperationListener {
             case REPLACE_OR_REMOVE ->
                 Optional.of(
                         "Look at these keys. cluster resume --replace lets those of the owner win, even older ones that it has loaded at a restart."
+                                + " In half-moved slots, --keep-target lets those of the target win."
                                 + " Keys that only the target has are kept, even if clients have deleted them at the owner. A rollback keeps them too.");
             case MORE_MEMORY ->
                 Optional.of("The target is full (maxmemory): give it more memory. Slots that are open are served.");
@@ -372,16 +386,17 @@ final class OperationReport implements OperationListener {
         };
     }
 
-    /** Names keys that a repair could not bring to their owner. Returns whether there are any. */
-    private boolean warnAboutStrayKeys(Session session) {
+    /** Names keys that a repair could not bring to their owner, with one warning for each finding. */
+    private List<String> strayKeys(Session session) {
         ClusterSurvey now = session.refresh().survey(Set.of(Measure.KEYS));
         List<Finding> left = FixPlanner.keysLeft(now.observation(), now.holdings());
         FindingWords words = FindingWords.ofAddresses(now.picture().topology(), Locale.ENGLISH);
-        left.forEach(finding -> console.warn(words.what(finding) + examples(finding, session) + "."
-                + FixHints.of(finding, now.picture().topology())
-                        .map(hint -> " " + hint + ".")
-                        .orElse("")));
-        return !left.isEmpty();
+        return left.stream()
+                .map(finding -> words.what(finding) + examples(finding, session) + "."
+                        + FixHints.of(finding, now.picture().topology())
+                                .map(hint -> " " + hint + ".")
+                                .orElse(""))
+                .toList();
     }
 
     /** Returns up to three names of stray keys, so that the user can inspect them before deciding. */

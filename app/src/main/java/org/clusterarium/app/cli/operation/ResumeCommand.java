@@ -40,6 +40,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** {@code cluster resume}. */
 @Command(
@@ -60,10 +61,18 @@ public final class ResumeCommand extends ServerCommand {
     @Option(
             names = {"--replace", "--cluster-replace"},
             description = {
-                "Overwrite keys that the target already has. Needed after BUSYKEY.",
+                "After BUSYKEY: overwrite keys that the target already has.",
                 "Keys that only the target has become visible again."
             })
     private boolean replace;
+
+    @Option(
+            names = "--keep-target",
+            description = {
+                "After BUSYKEY: keep the keys that the target has, and delete them at the source.",
+                "For a source that has restarted with older data."
+            })
+    private boolean keepTarget;
 
     @Option(
             names = {"--yes", "--cluster-yes"},
@@ -83,6 +92,7 @@ public final class ResumeCommand extends ServerCommand {
     /** Returns 1 if something is left to do. */
     @Override
     protected int run() throws IOException {
+        RunnerOptions options = options();
         boolean leaves = ending != null && ending.leave && !dryRun;
         ConnectionRequest request = request(seeds.all).with(login.withoutAddress(this));
         Session session = connect(request, dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, confirmation.name);
@@ -115,8 +125,7 @@ public final class ResumeCommand extends ServerCommand {
         }
 
         environment.logInAtSource(session, request, plan);
-        RunnerOptions usual = RunnerOptions.DEFAULT;
-        RunnerOptions options = usual.withMove(usual.move().withReplace(replace));
+
         PlainNames names = new PlainNames(now, plan.nodes());
         OperationReport report = new OperationReport(console, environment.in(), names);
         try (OperationRun run =
@@ -136,6 +145,16 @@ public final class ResumeCommand extends ServerCommand {
                                     run,
                                     () -> OperationReport.cancelIfNothingChanged(run, run.resume(views))));
         }
+    }
+
+    private RunnerOptions options() {
+        // in a rollback the target is the former source, whose older values would win
+        if (keepTarget && (replace || ending != null)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--keep-target cannot be combined with --replace, --roll-back or --leave.");
+        }
+        RunnerOptions usual = RunnerOptions.DEFAULT;
+        return usual.withMove(usual.move().withReplace(replace)).withKeepTarget(keepTarget);
     }
 
     /** Continues or rolls back an unfinished operation, and returns the exit code. */

@@ -12,8 +12,10 @@ import org.clusterarium.model.topology.NodeId;
  * @param openSlots maximum number of slots of a step that are open at once, at least 1
  * @param relayed masters whose keys this operation may have copied before it marked their slots, and that have stayed masters since
  * @param accepted the risks from {@link #ACCEPTABLE_RISKS} that the user has seen and accepted
+ * @param keepsTarget whether the target's value wins if both ends of a half-moved slot have a key, and the move would otherwise stop
  */
-public record RunnerOptions(MoveOptions move, int openSlots, Set<NodeId> relayed, Set<PlanObstacle> accepted) {
+public record RunnerOptions(
+        MoveOptions move, int openSlots, Set<NodeId> relayed, Set<PlanObstacle> accepted, boolean keepsTarget) {
 
     /** Risks the user can accept: a key blocks its master for longer than the node timeout, a target evicts keys, or Sentinels forget a server. */
     public static final Set<PlanObstacle> ACCEPTABLE_RISKS =
@@ -21,21 +23,26 @@ public record RunnerOptions(MoveOptions move, int openSlots, Set<NodeId> relayed
 
     /** The options of the window, which shows all risks before it begins. */
     public static final RunnerOptions DEFAULT =
-            new RunnerOptions(new MoveOptions(1, false, 8, false), 64, Set.of(), ACCEPTABLE_RISKS);
+            new RunnerOptions(new MoveOptions(1, false, 8, false), 64, Set.of(), ACCEPTABLE_RISKS, false);
 
     /** Returns a copy with other options for moves. */
     public RunnerOptions withMove(MoveOptions other) {
-        return new RunnerOptions(other, openSlots, relayed, accepted);
+        return new RunnerOptions(other, openSlots, relayed, accepted, keepsTarget);
     }
 
     /** Returns a copy with another number of open slots and other {@link #accepted} risks. */
     public RunnerOptions with(int open, Set<PlanObstacle> harm) {
-        return new RunnerOptions(move, open, relayed, harm);
+        return new RunnerOptions(move, open, relayed, harm, keepsTarget);
     }
 
     /** Returns a copy that continues an operation which has copied keys from these masters. */
     public RunnerOptions withRelayed(Set<NodeId> masters) {
-        return new RunnerOptions(move, openSlots, masters, accepted);
+        return new RunnerOptions(move, openSlots, masters, accepted, keepsTarget);
+    }
+
+    /** Returns a copy with or without permission to delete the source's value of keys that the target has too. */
+    public RunnerOptions withKeepTarget(boolean permitted) {
+        return new RunnerOptions(move, openSlots, relayed, accepted, permitted);
     }
 
     /** @throws IllegalArgumentException if {@code openSlots} is below 1 */

@@ -48,8 +48,7 @@ public final class Preflight {
         requireFresh(plan, views);
         requireMembers(plan, views);
         requireLivingMasters(plan, views);
-        boolean repairs = plan.kind() == PlanKind.FIX || plan.kind() == PlanKind.UNDO;
-        if (!repairs && plan.steps().stream().anyMatch(PlanStep.MoveSlots.class::isInstance)) {
+        if (plan.needsWholeCluster()) {
             requireHealthy(views);
         }
     }

@@ -11,6 +11,8 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
@@ -54,12 +56,26 @@ final class BackupStep {
             StepContext context = io.context();
             NodeAddress read = context.addressOf(step.node());
             NodeAddress master = context.addressOf(step.master());
+            requireNoRestart(io);
             write(io, files -> {
                 if (context.plan().steps().getFirst().equals(step)) {
                     files.discardStaged();
                 }
                 return List.of(files.save(context.servers().data(), read, master, step.master()));
             });
+        }
+
+        /** A server that has restarted may be empty, and its file would replace a good one. */
+        private void requireNoRestart(StepIo io) {
+            for (PlannedNode node : io.context().plan().nodes()) {
+                if (List.of(step.node(), step.master()).contains(node.id())
+                        && node.runId()
+                                .filter(runId -> InfoReply.of(io.ask(node.id(), StepIo.INFO))
+                                        .showsLossyRestart(runId))
+                                .isPresent()) {
+                    throw new RefusedException(PlanObstacle.RESTARTED_SINCE, node.id());
+                }
+            }
         }
     }
 

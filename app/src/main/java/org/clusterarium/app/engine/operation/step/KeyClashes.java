@@ -71,7 +71,7 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
                     return Optional.of(isTrouble(sourceValue) ? sourceValue : ownerValue);
                 } else if (ownerValue instanceof NodeReply.Nil) {
                     found.missing().add(keys.get(i));
-                } else if (SameCopies.areSame(sourceValue, ownerValue)) {
+                } else if (DuplicateKeys.areSame(sourceValue, ownerValue)) {
                     found.same().add(keys.get(i));
                 } else if (!(sourceValue instanceof NodeReply.Nil)) {
                     Reason ages = idleTimes(atOwners.get(i).getFirst(), atSource.get(2 * i));

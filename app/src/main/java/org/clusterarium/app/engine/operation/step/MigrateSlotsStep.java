@@ -83,11 +83,18 @@ final class MigrateSlotsStep implements Step {
             // another process opened the slots and may have left copies: identical ones are sent again
             rights.at(move.source(), "dump").at(move.target(), "asking", "exists", "dump");
         }
+        if (options.keepsTarget()) {
+            rights.at(move.source(), "del");
+        }
     }
 
     @Override
     public void run(StepIo io) {
         awaitSituations(io);
+        if (options.keepsTarget() && !options.move().ownCopies()) {
+            // mark first: a client that misses a deleted key must be sent to the target
+            new DuplicateKeys(io, source(), target()).deleteAtSource(markHalfMoved(io));
+        }
         int openSlots = openSlots(io);
         MoveOptions moveOptions = withBigKeys(io);
         requireEmptyTarget(io, moveOptions);
@@ -105,18 +112,23 @@ final class MigrateSlotsStep implements Step {
      */
     void reopen(StepIo io) {
         awaitSituations(io);
+        markHalfMoved(io);
+    }
+
+    /** Returns the half-moved slots, or none if an end has refused a mark. */
+    private SlotSet markHalfMoved(StepIo io) {
         // the keys that a relay has left are only copies, and clients must not reach them
         SlotSet open = options.relayed().contains(move.source())
                 ? slots(SlotSituation.OPEN)
                 : slots(SlotSituation.OPEN).plus(slots(SlotSituation.COPYING));
-        List<NodeReply> imports = io.ask(
-                move.target(),
-                SlotCommands.setSlots(open, "IMPORTING", move.source().value()));
-        if (imports.stream().allMatch(NodeReply::isOk)) {
-            io.ask(
-                    move.source(),
-                    SlotCommands.setSlots(open, "MIGRATING", move.target().value()));
-        }
+        boolean isMarked = mark(io, move.target(), open, "IMPORTING", move.source())
+                && mark(io, move.source(), open, "MIGRATING", move.target());
+        return isMarked ? open : SlotSet.EMPTY;
+    }
+
+    private static boolean mark(StepIo io, NodeId node, SlotSet slots, String state, NodeId peer) {
+        return io.ask(node, SlotCommands.setSlots(slots, state, peer.value())).stream()
+                .allMatch(NodeReply::isOk);
     }
 
     private void awaitSituations(StepIo io) {
@@ -265,11 +277,8 @@ final class MigrateSlotsStep implements Step {
             return moveOptions;
         }
         // a replica that has replaced the target has its keys, but shows them only in slots that it imports
-        io.ask(
-                move.target(),
-                SlotCommands.setSlots(
-                        open.minus(markedAtTarget), "IMPORTING", move.source().value()));
-        return moveOptions.withOwnCopies(new SameCopies(io, source(), target()).in(open));
+        mark(io, move.target(), open.minus(markedAtTarget), "IMPORTING", move.source());
+        return moveOptions.withOwnCopies(new DuplicateKeys(io, source(), target()).areSameIn(open));
     }
 
     private SlotSet slots(SlotSituation situation) {

@@ -50,7 +50,7 @@ final class MisplacedKeys {
     /** What the node and the owner answer to DUMP of one key. */
     record Values(byte[] key, NodeReply atNode, NodeReply atOwner) {
         boolean areSame() {
-            return SameCopies.areSame(atNode, atOwner);
+            return DuplicateKeys.areSame(atNode, atOwner);
         }
     }
 

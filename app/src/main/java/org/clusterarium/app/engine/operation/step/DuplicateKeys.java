@@ -11,12 +11,12 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Compares the keys that both ends of an open slot have, before a move that another process started is continued.
+ * The keys that both ends of an open slot have. They are compared before a move that another process started is continued.
  * Identical copies may be overwritten; others need the user's consent ({@code redis-cli.c}, clusterManagerCompareKeysValues).
  *
  * @param source the owner of the slots
  */
-record SameCopies(StepIo io, NodeAddress source, NodeAddress target) {
+record DuplicateKeys(StepIo io, NodeAddress source, NodeAddress target) {
     /** Maximum keys of a slot that are compared. A slot with more counts as not comparable. */
     private static final int MAX_KEYS = 100_000;
 
@@ -30,7 +30,7 @@ record SameCopies(StepIo io, NodeAddress source, NodeAddress target) {
     }
 
     /** Whether each key of the slots that both have is the same at both; false also if they cannot be compared. */
-    boolean in(SlotSet slots) {
+    boolean areSameIn(SlotSet slots) {
         for (SlotPlace place : SlotPlace.in(slots, io.context().capabilities().databases())) {
             NodeReply listed = io.askIn(place.database(), source, List.of(place.list(MAX_KEYS + 1)))
                     .getFirst();
@@ -45,6 +45,30 @@ record SameCopies(StepIo io, NodeAddress source, NodeAddress target) {
             }
         }
         return true;
+    }
+
+    /** Deletes the keys at the source that the target confirms to have. One that stays, for example after an error, stops the move with BUSYKEY. */
+    void deleteAtSource(SlotSet slots) {
+        for (SlotPlace place : SlotPlace.in(slots, io.context().capabilities().databases())) {
+            List<byte[]> keys = io.askIn(place.database(), source, List.of(place.list(MAX_KEYS)))
+                    .getFirst()
+                    .texts();
+            for (int from = 0; from < keys.size(); from += BATCH) {
+                io.checkStop();
+                deleteAtSource(place.database(), keys.subList(from, Math.min(keys.size(), from + BATCH)));
+            }
+        }
+    }
+
+    private void deleteAtSource(int database, List<byte[]> keys) {
+        List<NodeReply> exists = askTarget(database, "EXISTS", keys);
+        io.askIn(
+                database,
+                source,
+                IntStream.range(0, keys.size())
+                        .filter(i -> exists.get(i).equals(new NodeReply.Int(1)))
+                        .mapToObj(i -> NodeCommand.ofKey("DEL", keys.get(i)))
+                        .toList());
     }
 
     private boolean areSame(int database, List<byte[]> keys) {
