@@ -6,8 +6,10 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.RemoteConnection;
@@ -201,6 +203,10 @@ public final class Monitor {
             return MIN_PAUSE_MICROS;
         } else if (isMigrating()) {
             return TROUBLE_PAUSE_MICROS;
+        } else if (state != HealthState.OUTAGE
+                && anyServer(facts -> facts.logins().isReadOnly())) {
+            // no poll shows that the end of a migration has made its source writable again
+            return MAX_ATTENDED_PAUSE_MICROS;
         }
         boolean hasStrayKeys = !brokenMoves.strayKeys().isEmpty();
         return switch (state) {
@@ -218,17 +224,20 @@ public final class Monitor {
     /** Whether masters report replicas that polls do not show. Only a survey notices that such a replica is gone. */
     private boolean hasHiddenReplicas(DeploymentSnapshot now) {
         return now.topology().nodes().stream().noneMatch(ClusterNode::isReplica)
-                && judge.latest().stream()
-                        .flatMap(last -> last.survey().observation().facts().values().stream())
-                        .anyMatch(facts -> facts.platform().onlineReplicas() > 0);
+                && anyServer(facts -> facts.platform().onlineReplicas() > 0);
     }
 
     /** Whether a migration runs, in this or another process. It can make its source read-only at any time, and only a survey shows that. */
     private boolean isMigrating() {
         return deployment.remote().filter(RemoteConnection::isMigrating).isPresent()
-                || judge.latest().stream()
-                        .flatMap(last -> last.survey().observation().facts().values().stream())
-                        .anyMatch(facts -> facts.syncStatistics().hasReader());
+                || anyServer(facts -> facts.syncStatistics().hasReader());
+    }
+
+    /** Whether the latest survey has found such a server. */
+    private boolean anyServer(Predicate<ServerState> wanted) {
+        return judge.latest().stream()
+                .flatMap(last -> last.survey().observation().facts().values().stream())
+                .anyMatch(wanted);
     }
 
     /** Whether any server answers. */

@@ -156,7 +156,12 @@ class OddClustersTest {
         for (int i = 0; i < 2; i++) {
             assertThat(commands.execute("cluster", "fix", seed, "--yes")).isEqualTo(1);
             assertThat(commands.said())
-                    .contains("[OK]", "holds 2 keys of slot 7", both, "--bring-back-keys", "--delete-differing-copies");
+                    .contains(
+                            "Done, but keys stay on wrong nodes",
+                            "holds 2 keys of slot 7",
+                            both,
+                            "--bring-back-keys",
+                            "--delete-differing-copies");
             assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "" + slot)).isEqualTo(new NodeReply.Int(2));
         }
         cluster.send(1, "CLUSTER", "SETSLOT", "" + slot, "IMPORTING", owner);

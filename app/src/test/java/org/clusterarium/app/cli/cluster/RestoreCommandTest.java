@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.clusterarium.app.engine.operation.backup.BackupFiles;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.NodeReply;
@@ -365,23 +366,48 @@ class RestoreCommandTest {
             assertThat(commands.execute("cluster", "backup", seed, backup.toString()))
                     .isZero();
             Files.delete(backup.resolve("nodes.json"));
-            try (Stream<Path> files = Files.walk(folder)) {
-                Path journal = files.filter(file -> file.toString().endsWith(".journal"))
-                        .findFirst()
-                        .orElseThrow();
-                // as if the process had died before the end of the first step
-                Files.write(
-                        journal,
-                        Files.readAllLines(journal).stream()
-                                .takeWhile(line -> !line.contains(" verified "))
-                                .toList());
-            }
+            interruptJournal();
 
             assertThat(commands.execute("cluster", "resume", seed))
                     .as(commands.said())
                     .isZero();
 
             assertThat(backup.resolve("nodes.json")).exists();
+        }
+    }
+
+    @Test
+    void aShardThatHasRestartedEmptyDoesNotReplaceItsBackup() throws IOException {
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0, "--repl-diskless-sync", "yes")) {
+            String seed = cluster.addresses().getFirst().hostAndPort();
+            must(cluster, "SET", "key", "value");
+            assertThat(backUp(cluster)).isZero();
+            interruptJournal();
+            cluster.server(0).kill();
+            cluster.server(0).startAgain();
+
+            assertThat(commands.execute("cluster", "resume", seed))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.said()).contains("has restarted since the plan was made");
+            assertThat(new BackupFiles(backup).shards().getFirst().file())
+                    .content(StandardCharsets.ISO_8859_1)
+                    .contains("value");
+        }
+    }
+
+    private void interruptJournal() throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            Path journal = files.filter(file -> file.toString().endsWith(".journal"))
+                    .findFirst()
+                    .orElseThrow();
+            // as if the process had died before the end of the first step
+            Files.write(
+                    journal,
+                    Files.readAllLines(journal).stream()
+                            .takeWhile(line -> !line.contains(" verified "))
+                            .toList());
         }
     }
 }
