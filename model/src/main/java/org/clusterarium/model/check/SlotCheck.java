@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.topology.Capability;
@@ -70,8 +71,19 @@ public final class SlotCheck {
     private SlotSet unserved(ClusterNode failed) {
         boolean answers = views.stream().anyMatch(view -> view.observer().equals(failed.id()));
         return answers
-                ? failed.slots().minus(merged.coveredSlots())
+                ? failed.slots()
+                        .minus(merged.coveredSlots())
+                        .minus(seenAt(merged::isUsable).minus(seenAt(failed.id()::equals)))
                 : merged.withClaimsOnFailed(merged.owners()).slotsOf(failed.id());
+    }
+
+    /** The slots that some living node sees at such owners. The views are not taken at one moment, so neither end may claim a slot that has just moved. */
+    private SlotSet seenAt(Predicate<NodeId> isOwner) {
+        return SlotSet.union(views.stream()
+                .filter(view -> merged.isUsable(view.observer()))
+                .flatMap(view -> view.topology().owners().stream())
+                .filter(owner -> isOwner.test(owner.id()))
+                .map(ClusterNode::slots));
     }
 
     /** Finds slots that several nodes claim for themselves. */

@@ -53,6 +53,11 @@ public final class ExperimentDriver {
         return run;
     }
 
+    /** Whether this is the lab of the experiment. */
+    public boolean runsOn(Deployment deployment) {
+        return lab.equals(deployment);
+    }
+
     /** Skips the current wait and continues with the next step. */
     public void skip() {
         run.skip(lab.nowMicros());

@@ -227,6 +227,21 @@ public final class ExperimentRun {
         return hasSteps() && !isShowingKey ? Optional.of(experiment.steps().get(next)) : Optional.empty();
     }
 
+    /** Whether it waits for a promotion, after which it injects or heals a fault. */
+    public boolean actsAfterPromotion() {
+        return waitsFor()
+                        .filter(new Experiment.Until(Condition.PROMOTED)::equals)
+                        .isPresent()
+                && experiment.steps().stream()
+                        .skip(next)
+                        .anyMatch(step -> step instanceof Experiment.Do || step instanceof Experiment.DoToNode);
+    }
+
+    /** Whether a replica was promoted between the last action and this time of the lab's clock. */
+    public boolean hasPromotedBy(Timeline timeline, long micros) {
+        return micros >= lastActionMicros && Condition.PROMOTED.holds(timeline, lastActionMicros, micros);
+    }
+
     /** Returns the experiment's result so far. */
     public Result result(DeploymentSnapshot now, long nowMicros) {
         ProbeReport probe = end.map(End::probe).orElse(now.probe());

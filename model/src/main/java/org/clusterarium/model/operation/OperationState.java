@@ -161,6 +161,11 @@ public final class OperationState {
                 .toList();
     }
 
+    /** Whether this source or target is known to have restarted, or to have been replaced. */
+    public boolean hasRestarted(NodeId master) {
+        return lastingDoubts().contains(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, master));
+    }
+
     /** Whether a source or target has restarted or was replaced. It can have older keys, and reopen the slots that it had given away. */
     public boolean hasRestartedMaster() {
         return results().stream().anyMatch(result -> result.what().what() == PlanObstacle.CHECK_TARGET_RESTARTED);

@@ -215,7 +215,12 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
 
         /** Revises a save step. If its node is gone, the shard's current master saves the data. */
         private StepRevision saveData(PlanStep.SaveData save) {
-            if (!isDead(save.node()) && !isGone(save.node())) {
+            // a step that kept a replaced master would blame each of its failures on that failover, and be repeated
+            // without end
+            boolean isReplaced = Successor.of(save.master(), before, then)
+                    .filter(master -> !master.id().equals(save.master()))
+                    .isPresent();
+            if (!isDead(save.node()) && !isGone(save.node()) && !isReplaced) {
                 return runAs(save);
             }
             return Successor.of(save.master(), before, then)

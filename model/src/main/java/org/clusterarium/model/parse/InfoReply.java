@@ -103,6 +103,14 @@ public record InfoReply(Map<String, String> fields) {
         return number("aof_enabled").orElse(0) != 0 && keys() > 0;
     }
 
+    /** Whether the server has no keys, or reports that it loaded none at its start (reported since Redis 7.0). */
+    public boolean startedEmpty() {
+        // trust the count of loaded keys only without an append-only file: keys from that file are not counted
+        return keys() == 0
+                || number("aof_enabled").orElse(1) == 0
+                        && number("rdb_last_load_keys_loaded").orElse(1) == 0;
+    }
+
     /** Whether the server has another {@code run_id} than this one, and may have lost keys by that restart. False if it tells none. */
     public boolean showsLossyRestart(String earlierRunId) {
         return text("run_id").filter(runId -> !runId.equals(earlierRunId)).isPresent() && !hasKeysInAof();

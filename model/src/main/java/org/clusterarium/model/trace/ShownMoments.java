@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
@@ -111,7 +112,18 @@ public final class ShownMoments {
                 poll.probe(),
                 poll.views(),
                 poll.links(),
-                poll.sentinels());
+                state == ProcessState.KILLED ? withoutKilledSentinels(poll, isHit) : poll.sentinels());
+    }
+
+    /** Sentinels that die together with a master cannot replace it. */
+    private static SentinelReports withoutKilledSentinels(DeploymentSnapshot poll, BiPredicate<String, NodeId> isHit) {
+        List<NodeAddress> killed = poll.sentinels().all().stream()
+                .filter(one -> poll.hosts().stream()
+                        .anyMatch(host -> host.has(one.address())
+                                && isHit.test(host.host().name(), one.key())))
+                .map(SentinelReports.SentinelReport::address)
+                .toList();
+        return poll.sentinels().after(killed::contains);
     }
 
     private static boolean missesChange(DeploymentSnapshot poll, List<TraceEvent> events) {

@@ -305,4 +305,27 @@ class HealthCheckTest {
                 node.slots(),
                 List.of());
     }
+
+    @Test
+    void slotsThatMoveOnFromTheSuccessorOfACutOffMasterAreServed() {
+        ClusterTopology failed = Clusters.change(HEALTHY, id(0), node -> Clusters.flagged(node, NodeFlag.FAIL));
+        ClusterTopology replaced = Clusters.change(failed, id(0), node -> node.withSlots(SlotSet.EMPTY));
+        // each end was asked while the other one had the slots
+        List<NodeView> views = List.of(
+                new NodeView(id(0), HEALTHY),
+                new NodeView(
+                        id(1),
+                        Clusters.change(
+                                replaced,
+                                id(2),
+                                node -> node.withSlots(node.slots().plus(slotsOf(0))))),
+                new NodeView(
+                        id(2),
+                        Clusters.change(
+                                replaced,
+                                id(1),
+                                node -> node.withSlots(node.slots().plus(slotsOf(0))))));
+
+        assertThat(SlotCheck.check(views, failed)).doesNotHaveAnyElementsOfTypes(SlotFinding.SlotsOfFailedOwner.class);
+    }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentDriver;
+import org.clusterarium.views.moment.MomentViewModel;
 
 /** The experiments that have begun on the lab of a lesson. They count by identity, because two pages can have equal ones. */
 final class ExperimentRuns {
@@ -26,6 +27,28 @@ final class ExperimentRuns {
 
     void put(Experiment experiment, ExperimentDriver driver) {
         drivers.put(experiment, driver);
+    }
+
+    /** Runs the steps that are due. Returns whether an experiment has progressed. */
+    boolean advance(MomentViewModel moment) {
+        boolean hasProgressed = false;
+        for (ExperimentDriver driver : all()) {
+            hasProgressed |= !awaitsPicture(driver, moment) && driver.advance();
+        }
+        return hasProgressed;
+    }
+
+    /** The picture of an election is some seconds behind the lab. A host that booted meanwhile would get messages while it is drawn as off. */
+    private static boolean awaitsPicture(ExperimentDriver driver, MomentViewModel moment) {
+        boolean isWatched = moment.live().get()
+                && moment.deployment().get().filter(driver::runsOn).isPresent();
+        return isWatched
+                && driver.run().actsAfterPromotion()
+                && (moment.waiting().get()
+                        || !driver.run()
+                                .hasPromotedBy(
+                                        moment.timeline().orElseThrow(),
+                                        moment.timeMicros().get()));
     }
 
     /** Forgets a run in all languages. Returns whether there was one. */

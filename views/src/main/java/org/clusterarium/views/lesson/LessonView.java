@@ -119,6 +119,13 @@ public final class LessonView extends VBox {
         updates.unsubscribe();
     }
 
+    private void skip(Experiment experiment, ExperimentRun run) {
+        if (run.waitsFor().filter(Experiment.Until.class::isInstance).isPresent()) {
+            viewModel.showProblem(texts.get("skipped.wait"));
+        }
+        viewModel.skip(experiment);
+    }
+
     private void turnForward() {
         boolean skips = viewModel.pendingExperiment().isPresent();
         viewModel.turnPage(1);
@@ -315,7 +322,7 @@ public final class LessonView extends VBox {
         Label label = line(new ExperimentWords(texts.locale()).waiting(run));
         label.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(label, Priority.ALWAYS);
-        HBox row = new HBox(label, waited, button("skip", () -> viewModel.skip(experiment)));
+        HBox row = new HBox(label, waited, button("skip", () -> skip(experiment, run)));
         row.getStyleClass().add("lesson-row");
         return row;
     }

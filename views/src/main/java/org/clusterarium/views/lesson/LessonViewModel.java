@@ -476,10 +476,8 @@ public final class LessonViewModel {
             shownCommands = commands;
             changed();
         }
-        for (ExperimentDriver driver : runs.all()) {
-            if (driver.advance()) {
-                changed();
-            }
+        if (runs.advance(moment)) {
+            changed();
         }
         if (wasRunning != isRunning()) {
             wasRunning = !wasRunning;

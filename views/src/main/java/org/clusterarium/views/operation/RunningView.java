@@ -220,7 +220,8 @@ final class RunningView extends VBox {
                 || !operation.progress().state().losses().isEmpty();
         boolean canUndo = operation.canBeUndone();
         Button advised = failsAgain ? end : retry;
-        if (hasFailedWith(operation, PlanObstacle.RESTARTED_SINCE)) {
+        if (hasFailedWith(operation, PlanObstacle.RESTARTED_SINCE)
+                && !hasFailedWith(operation, PlanObstacle.SLOTS_FAILED)) {
             advised = canUndo ? back : end;
         }
         advised.getStyleClass().add("accent");

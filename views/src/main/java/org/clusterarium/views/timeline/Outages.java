@@ -76,13 +76,13 @@ final class Outages {
         };
     }
 
-    /** A split brain ends when one of its two masters becomes a replica or stops answering. */
+    /** A split brain ends when one of its two masters becomes a replica, stops answering, or is heard by the cluster again. */
     private static boolean endsSplitBrain(StoryStep split, StoryStep step) {
         return List.of(split.subject(), split.actor())
                 .contains(
                         switch (step.kind()) {
                             case REPLICA_FOLLOWS, RETURNED_AS_REPLICA -> step.actor();
-                            case SILENT -> step.subject();
+                            case SILENT, FAIL_CLEARED -> step.subject();
                             default -> Optional.empty();
                         });
     }

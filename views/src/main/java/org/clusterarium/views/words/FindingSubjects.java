@@ -90,9 +90,11 @@ public final class FindingSubjects {
     static String outageVariant(List<Finding> all) {
         boolean isOnlyCutOff = all.stream().anyMatch(MembershipFinding.NetworkCut.class::isInstance)
                 && all.stream().noneMatch(MembershipFinding.NodeFailed.class::isInstance);
-        if (isOnlyCutOff) {
-            return ".cut";
+        if (all.stream()
+                .anyMatch(finding -> finding instanceof SlotFinding.ViewsDisagree
+                        || finding instanceof SlotFinding.SlotsClaimedTwice)) {
+            return isOnlyCutOff ? ".cut.some" : ".some";
         }
-        return all.stream().anyMatch(SlotFinding.ViewsDisagree.class::isInstance) ? ".some" : ".all";
+        return isOnlyCutOff ? ".cut" : ".all";
     }
 }

@@ -387,4 +387,21 @@ class LessonViewModelTest {
 
         assertThat(moment.playing().get()).isTrue();
     }
+
+    @Test
+    void aHostBootsOnlyAfterThePictureHasShownThePromotion() {
+        lesson.open(
+                LessonReader.read("# Title\n## First\n```experiment\nkill host02\nuntil promoted\nboot host02\n```"));
+        moment.deployment().set(Optional.of(sample));
+        lesson.goForward();
+        lesson.pulse(1_000_000);
+        sample.setNow(SampleDeployment.END);
+
+        lesson.pulse(1_000_000);
+        assertThat(sample.injected()).hasSize(1);
+
+        moment.pulse(1_000_000);
+        lesson.pulse(1_000_000);
+        assertThat(sample.injected()).hasSize(2);
+    }
 }

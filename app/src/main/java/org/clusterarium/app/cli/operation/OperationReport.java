@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.base.FixHints;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
@@ -57,7 +56,11 @@ final class OperationReport implements OperationListener {
             "no safe point was reached in time, so the operation is interrupted where it stands. What a server has begun may"
                     + " go on there. To continue, run clusterarium cluster resume HOST:PORT; to undo, add --roll-back.";
 
-    private static final String OLDER_VALUES =
+    private static final String OLDER_AT_TARGET =
+            "The target has restarted or was replaced, and may have the older values. Look at these keys. cluster resume --replace lets those of the source win."
+                    + " Keys that only the target has are kept, even if clients have deleted them.";
+
+    private static final String OLDER_AT_SOURCE =
             "The restarted master may have the older values. cluster resume --keep-target keeps those of the target."
                     + " That loses what clients have written to these keys since the restart. --replace would let the values of the restarted master win.";
 
@@ -317,20 +320,17 @@ final class OperationReport implements OperationListener {
     /** Returns the advice for all failed steps, without duplicates. */
     private static List<String> remedies(OperationState state) {
         return state.steps(StepStatus.FAILED).stream()
-                .flatMap(step -> mayHaveOlderValues(state, step)
-                        ? Stream.of(OLDER_VALUES)
-                        : advice(reason(state, step)).stream())
+                .flatMap(step -> adviceAfterRestart(state, step).or(() -> advice(reason(state, step))).stream())
                 .distinct()
                 .toList();
     }
 
-    /** Whether a move has failed on keys at its target, and its source has restarted. */
-    private static boolean mayHaveOlderValues(OperationState state, OperationStep failed) {
-        return Remedy.of(reason(state, failed)) == Remedy.REPLACE_OR_REMOVE
-                && failed.move()
-                        .map(move -> Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, move.source()))
-                        .filter(state.unverifiedReasons()::contains)
-                        .isPresent();
+    /** The advice for a move that has failed on keys at its target, if one of its ends has restarted. */
+    private static Optional<String> adviceAfterRestart(OperationState state, OperationStep failed) {
+        return failed.move()
+                .filter(any -> Remedy.of(reason(state, failed)) == Remedy.REPLACE_OR_REMOVE)
+                .filter(move -> state.hasRestarted(move.source()) || state.hasRestarted(move.target()))
+                .map(move -> state.hasRestarted(move.target()) ? OLDER_AT_TARGET : OLDER_AT_SOURCE);
     }
 
     private static Reason reason(OperationState state, OperationStep failed) {
@@ -340,6 +340,11 @@ final class OperationReport implements OperationListener {
     private static Optional<String> advice(Reason reason) {
         return switch (reason.what()) {
             case KEY_EXISTS -> Optional.of("cluster resume --replace overwrites such keys with those of the source.");
+            case NOT_RESET ->
+                reason.text().contains("containing keys")
+                        ? Optional.of(
+                                "This node owns no slots, so no client can read its keys. After a restart from a file they are old copies. Look at them with SCAN. If you do not need them, run FLUSHALL on this node only, and resume.")
+                        : advice(Remedy.of(reason));
             case KEYS_ONLY_THERE -> Optional.of("If you do not need them: cluster add-node --replica --discard-keys.");
             case RESTARTED_SINCE ->
                 Optional.of("Check its keys. Then roll back if something was changed, and make a new plan.");

@@ -23,6 +23,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Rollbacks;
@@ -136,6 +137,7 @@ public final class ResumeCommand extends ServerCommand {
             if (leaves) {
                 return leave(run, run.settle(views));
             }
+            warnAboutOlderShards(run.state());
             return withLeaveHint(
                     names,
                     () -> rollsBack
@@ -172,6 +174,15 @@ public final class ResumeCommand extends ServerCommand {
                     why + (why.endsWith(".") ? "" : ".")
                             + " If that cannot be mended, cluster resume --leave ends the operation as it stands.",
                     refused.reason());
+        }
+    }
+
+    private void warnAboutOlderShards(OperationState state) {
+        if (ending == null
+                && state.operation().plan().kind() == PlanKind.BACKUP
+                && !state.steps(StepStatus.DONE).isEmpty()) {
+            console.warn(
+                    "Shards that were saved before the interruption are not read again. For current data, make a new backup afterwards.");
         }
     }
 

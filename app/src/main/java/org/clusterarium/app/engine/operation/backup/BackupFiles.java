@@ -94,7 +94,7 @@ public final class BackupFiles {
 
     /** Deletes the data that a failed backup has left beside an earlier one. Call it before the first shard is saved. */
     public void discardStaged() throws IOException {
-        for (Path file : staged()) {
+        for (Path file : files("redis-node-*.rdb" + STAGED + "{,.part}")) {
             BusyFiles.delete(file);
         }
     }

@@ -13,8 +13,10 @@ import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
@@ -60,6 +62,28 @@ final class MasterRestarts {
             }
         });
         return doubts;
+    }
+
+    /**
+     * Refuses a rollback to a source that has restarted from an RDB file. Its old copies of the moved keys would become visible again. Blocks.
+     *
+     * @throws RefusedException with the way out
+     */
+    void requireNoOldCopies(OperationState state, ClusterTopology now) {
+        for (NodeId source : state.operation().plan().moves().stream()
+                .map(SlotMove::source)
+                .distinct()
+                .toList()) {
+            if (infoWithoutAof(gateway, now, source)
+                    .filter(info -> hasRestarted(state.runIdOf(source), info) && !info.startedEmpty())
+                    .isPresent()) {
+                Reason restart = Reason.of(PlanObstacle.RESTARTED_SINCE, source);
+                throw new RefusedException(
+                        "A rollback could bring old values back: " + restart.text()
+                                + ". Finish with cluster resume, run cluster fix, and then move the slots back with a new plan.",
+                        restart);
+            }
+        }
     }
 
     /** Whether a master may have older keys than when its moves began, or fewer. One that hides its {@code run_id} may. Blocks. */

@@ -114,8 +114,13 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         return MasterRestarts.mayHaveLostKeys(gateway, state, now, source);
     }
 
-    /** Why a rollback cannot count as verified, even if all its own steps pass their checks. */
+    /**
+     * Why a rollback cannot count as verified, even if all its own steps pass their checks.
+     *
+     * @throws RefusedException if a source has restarted with old copies of the moved keys
+     */
     List<Reason> rollbackDoubts(Recovery recovery, MasterRestarts restarts) {
+        restarts.requireNoOldCopies(state, now);
         List<Reason> doubts = new ArrayList<>(restarts.doubts(state, now, true).keySet());
         doubts.addAll(state.lastingDoubts());
         state.losses().forEach(loss -> doubts.add(Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));

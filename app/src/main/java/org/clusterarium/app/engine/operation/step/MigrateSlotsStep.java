@@ -84,14 +84,14 @@ final class MigrateSlotsStep implements Step {
             rights.at(move.source(), "dump").at(move.target(), "asking", "exists", "dump");
         }
         if (options.keepsTarget()) {
-            rights.at(move.source(), "del");
+            rights.at(move.source(), "del").at(move.target(), "asking", "exists");
         }
     }
 
     @Override
     public void run(StepIo io) {
         awaitSituations(io);
-        if (options.keepsTarget() && !options.move().ownCopies()) {
+        if (context.keepsValuesOf(move.target())) {
             // mark first: a client that misses a deleted key must be sent to the target
             new DuplicateKeys(io, source(), target()).deleteAtSource(markHalfMoved(io));
         }

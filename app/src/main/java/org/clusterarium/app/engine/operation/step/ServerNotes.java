@@ -64,15 +64,6 @@ final class ServerNotes {
         });
     }
 
-    /** Whether the server has no keys, or reports that it loaded none at startup (reported since redis 7.0). */
-    static boolean startedEmpty(List<NodeReply> replies) {
-        InfoReply info = InfoReply.of(replies.get(0));
-        // trust the count of loaded keys only without an append-only file: keys from that file are not counted
-        return NodeInfo.of(info).keys() == 0
-                || info.number("aof_enabled").orElse(1) == 0
-                        && info.number("rdb_last_load_keys_loaded").orElse(1) == 0;
-    }
-
     /** Whether the server is still reading its keys. */
     static boolean isLoading(List<NodeReply> replies) {
         return InfoReply.of(replies.get(0)).number("loading").orElse(0) != 0;

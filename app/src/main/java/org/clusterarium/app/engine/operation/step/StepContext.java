@@ -247,6 +247,12 @@ public final class StepContext {
         return now.has(Capability.BUS);
     }
 
+    /** Whether the user lets this target's values win. That never holds for a target that has restarted, because its values may be the older ones. */
+    boolean keepsValuesOf(NodeId target) {
+        return options.keepsTarget()
+                && state.filter(known -> known.hasRestarted(target)).isEmpty();
+    }
+
     /** The deployment when the operation began. */
     ClusterTopology before() {
         return state.map(known -> known.operation().before()).orElse(now);

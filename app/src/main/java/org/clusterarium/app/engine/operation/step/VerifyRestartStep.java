@@ -122,7 +122,7 @@ final class VerifyRestartStep implements Step {
         notes.clear();
         for (int i = 0; i < nodes.size(); i++) {
             Noted now = ServerNotes.read(nodes.get(i), true, replies.get(i)).orElseThrow();
-            if (ServerNotes.startedEmpty(replies.get(i))) {
+            if (InfoReply.of(replies.get(i).getFirst()).startedEmpty()) {
                 emptyRunIds.add(now.runId());
             }
             notes.add(now);

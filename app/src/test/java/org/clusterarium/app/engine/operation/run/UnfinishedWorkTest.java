@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.operation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
@@ -112,5 +113,21 @@ class UnfinishedWorkTest {
 
     private ClusterTopology now() {
         return MergedView.of(ServerQuery.views(gateway, cluster.addresses().stream()));
+    }
+
+    @Test
+    void noRollbackLeadsToASourceThatHasLoadedOldCopies() {
+        String runId = InfoReply.of(cluster.send(0, "INFO")).text("run_id").orElseThrow();
+        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), runId));
+        MasterRestarts restarts = new MasterRestarts(gateway, 0);
+        restarts.requireNoOldCopies(state, now());
+
+        cluster.send(0, "SAVE");
+        cluster.server(0).kill();
+        cluster.server(0).startAgain();
+        cluster.server(0).awaitLoaded();
+
+        assertThatThrownBy(() -> restarts.requireNoOldCopies(state, now()))
+                .hasMessageContaining("could bring old values back");
     }
 }
