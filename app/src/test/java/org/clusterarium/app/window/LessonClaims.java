@@ -125,6 +125,7 @@ abstract class LessonClaims {
         assertThat(results.getFirst().outageMicros()).isGreaterThan(10_000_000L);
         assertThat(results.getLast().lost()).isPresent();
         assertThat(results.getFirst().affectsAllSlots()).isTrue();
+        assertThat(results).extracting(Result::isClusterDown).containsExactly(true, false);
         assertThat(masters(1)).containsExactlyInAnyOrder(1, 2, 3);
     }
 

@@ -12,6 +12,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
@@ -115,8 +116,16 @@ final class BrokenMoves {
         isRepairing |= isMovingKeys && !unreadable.isEmpty();
     }
 
+    /** Notes an operation that has ended. If it has met keys at a target, only a count can turn them into a finding. */
+    void noteEnd(OperationState state, ClusterTopology now) {
+        needsCount |= state.metForeignKeys();
+        if (state.phase() == OperationPhase.DONE) {
+            noteDone(state.operation().plan(), now);
+        }
+    }
+
     /** Notes a plan that has run to its end. */
-    void noteDone(Plan plan, ClusterTopology now) {
+    private void noteDone(Plan plan, ClusterTopology now) {
         // it has decided about the keys of broken moves, and has opened slots itself
         if (movesKeys(plan)) {
             settle();

@@ -15,7 +15,6 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
@@ -106,9 +105,9 @@ public final class Monitor {
                 .operations()
                 .flatMap(Operations::current)
                 .map(OperationProgress::state)
-                .filter(state -> begun.isEmpty() && state.phase() == OperationPhase.DONE)
-                .ifPresent(state -> brokenMoves.noteDone(
-                        state.operation().plan(),
+                .filter(state -> begun.isEmpty())
+                .ifPresent(state -> brokenMoves.noteEnd(
+                        state,
                         deployment.timeline().snapshotAt(deployment.nowMicros()).topology()));
         failure = Optional.empty();
     }

@@ -46,7 +46,7 @@ public final class ExperimentRun {
     private Optional<NodeAddress> started = Optional.empty();
 
     /** The probe report and time at the end of the run. They keep later experiments on the same lab out of the result. */
-    private record End(ProbeReport probe, long micros) {}
+    private record End(ProbeReport probe, long micros, boolean isClusterDown) {}
 
     /**
      * The effect of an experiment on writes.
@@ -56,8 +56,15 @@ public final class ExperimentRun {
      * @param refused writes since the beginning
      * @param lost acknowledged writes that are gone; empty while that is unknown
      * @param affectsAllSlots whether all slots refused writes for most of the outage; always so outside a cluster
+     * @param isClusterDown whether every node of a cluster refused all commands at the end
      */
-    public record Result(long outageMicros, boolean isDown, long refused, OptionalLong lost, boolean affectsAllSlots) {}
+    public record Result(
+            long outageMicros,
+            boolean isDown,
+            long refused,
+            OptionalLong lost,
+            boolean affectsAllSlots,
+            boolean isClusterDown) {}
 
     /**
      * A command that was typed.
@@ -91,7 +98,11 @@ public final class ExperimentRun {
                 .isPresent();
         Optional<Experiment.Step> due = runSteps(now, timeline, nowMicros);
         if (isDone() && end.isEmpty() && due.isEmpty()) {
-            end = Optional.of(new End(now.probe(), nowMicros));
+            end = Optional.of(new End(
+                    now.probe(),
+                    nowMicros,
+                    now.topology().has(Capability.BUS)
+                            && Condition.CLUSTER_DOWN.holds(timeline, startMicros, nowMicros)));
         }
         return due;
     }
@@ -253,7 +264,8 @@ public final class ExperimentRun {
                 probe.isDown(),
                 probe.refused() - probeAtStart.refused(),
                 lost,
-                affectsAllSlots(probe, longest, until));
+                affectsAllSlots(probe, longest, until),
+                end.filter(End::isClusterDown).isPresent());
     }
 
     /** Whether the outage affected all slots. Outages shorter than half the longest are ignored, because a failover briefly stops all slots too. */

@@ -19,18 +19,25 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.Sentinels;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.ShownMoments;
+import org.clusterarium.model.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 class SnapshotCheckTest {
@@ -284,5 +291,20 @@ class SnapshotCheckTest {
 
         assertThat(check(snapshot(loop, Set.of(), ProcessState.UNKNOWN)))
                 .contains(new ReplicationFinding.ReplicationLoop(List.of(R1, Sample.R2)));
+    }
+
+    @Test
+    void aSentinelThatDiesWithTheMasterCannotReplaceItEvenBeforeTheNextPoll() {
+        DeploymentSnapshot poll = snapshot(PAIR, Set.of(), ProcessState.RUNNING)
+                .with(new Sentinels(3).dead(2).reports())
+                .withHosts(List.of(new HostStatus(
+                        new Host("host01", Sentinels.sentinel(1).host()), ProcessState.RUNNING, 0, List.of(M1))));
+        long kill = poll.timeMicros() + 1;
+        RecordedTimeline timeline = new RecordedTimeline();
+        timeline.append(new TraceEvent.FaultInjected(kill, new Fault.KillHost("host01")));
+
+        SentinelReports left = ShownMoments.withStops(poll, timeline, kill).sentinels();
+
+        assertThat(FailoverOutlook.of(left, Sentinels.NAME).hindrance()).isEqualTo(FailoverOutlook.Obstacle.NO_QUORUM);
     }
 }

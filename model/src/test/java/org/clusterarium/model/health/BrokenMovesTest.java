@@ -6,7 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.operation.Operation;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Clusters;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReshardPlanner;
+import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -61,5 +71,21 @@ class BrokenMovesTest {
         new BrokenMoves().addTo(findings, now);
 
         assertThat(findings).containsExactly(kept);
+    }
+
+    @Test
+    void keysAreCountedAfterAMoveHasMetSomeAtItsTarget() {
+        ClusterTopology cluster = Clusters.fresh(3, 0, 0);
+        Plan plan = ReshardPlanner.plan(
+                ClusterPicture.of(cluster), new ReshardRequest.Chosen(Clusters.id(1), cluster.slotsOf(Clusters.id(0))));
+        OperationState begun =
+                OperationState.of(Operation.prepare("id", plan, cluster, 6_000)).after(new OperationEvent.Begun(0));
+        BrokenMoves moves = new BrokenMoves();
+
+        moves.noteEnd(begun.after(new OperationEvent.Stopped(0)), cluster);
+        assertThat(moves.isCountDue(DeploymentSnapshot.EMPTY)).isFalse();
+
+        moves.noteEnd(begun.after(new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY"))), cluster);
+        assertThat(moves.isCountDue(DeploymentSnapshot.EMPTY)).isTrue();
     }
 }

@@ -6,6 +6,7 @@ import static org.clusterarium.model.plan.Clusters.id;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.plan.BackupPlanner;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -94,5 +95,19 @@ class SuccessionTest {
         return OperationState.of(operation)
                 .after(new OperationEvent.Begun(0))
                 .after(new OperationEvent.Failed(0, Reason.of(PlanObstacle.NO_REPLY, "no answer")));
+    }
+
+    @Test
+    void aBackupBlamesOneFailoverOnlyOnce() {
+        Operation backup = Operation.prepare("id", BackupPlanner.plan(ClusterPicture.of(CLUSTER), false), CLUSTER, 1);
+        cluster.die(SOURCE);
+        cluster.comeBack(SOURCE);
+
+        PlanStep resumed = RecoveryAdvisor.advise(OperationState.of(backup), cluster.views())
+                .steps()
+                .getFirst()
+                .resumeAs();
+
+        assertThat(Succession.of(failed(), Map.of(0, resumed), cluster.views())).isEmpty();
     }
 }

@@ -34,8 +34,7 @@ public final class ExperimentWords {
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.get("happened"));
         if (result.outageMicros() >= SHORTEST_OUTAGE_MICROS) {
-            String key = (result.isDown() ? "outage.lasts" : "outage") + (result.affectsAllSlots() ? ".all" : "");
-            sentences.add(texts.get(key, quantities.roughSeconds(result.outageMicros())));
+            sentences.add(texts.get(outageKey(result), quantities.roughSeconds(result.outageMicros())));
         } else if (result.refused() == 0) {
             sentences.add(texts.get("outage.none"));
         }
@@ -116,5 +115,12 @@ public final class ExperimentWords {
         String key = wrong.mistake().name();
         String what = mistakes.has(key) ? mistakes.get(key, wrong.facts().toArray()) : Failures.message(wrong);
         return texts.get("problem", Integer.toString(wrong.line()), what);
+    }
+
+    private static String outageKey(ExperimentRun.Result result) {
+        if (result.isClusterDown() && !result.affectsAllSlots()) {
+            return "outage.spread";
+        }
+        return (result.isDown() ? "outage.lasts" : "outage") + (result.affectsAllSlots() ? ".all" : "");
     }
 }
