@@ -40,6 +40,7 @@ public final class ExperimentRun {
     private final List<Typed> typed = new ArrayList<>();
     private boolean isTyping;
     private boolean isStarting;
+    private boolean hasSkippedCondition;
     /** Whether the next step waits for the animation of a key's route to finish. */
     private boolean isShowingKey;
 
@@ -224,8 +225,14 @@ public final class ExperimentRun {
         if (waitsFor()
                 .filter(step -> step instanceof Experiment.Until || step instanceof Experiment.Wait)
                 .isPresent()) {
+            hasSkippedCondition |= experiment.steps().get(next) instanceof Experiment.Until;
             completeStep(nowMicros);
         }
+    }
+
+    /** Whether an {@code until} step was skipped. The lab may then differ from what the lesson says. */
+    public boolean hasSkippedCondition() {
+        return hasSkippedCondition;
     }
 
     /** Whole seconds since the current step began. */

@@ -1,5 +1,6 @@
 package org.clusterarium.model.trace;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ public final class ShownMoments {
                 now = halted(now, (host, node) -> node.equals(change.node()), change.state(), event.timeMicros());
             }
         }
-        return now;
+        return now.sentinels().isEmpty() ? now : withoutKilledSentinels(now, timeline, micros);
     }
 
     private static DeploymentSnapshot halted(
@@ -112,18 +113,27 @@ public final class ShownMoments {
                 poll.probe(),
                 poll.views(),
                 poll.links(),
-                state == ProcessState.KILLED ? withoutKilledSentinels(poll, isHit) : poll.sentinels());
+                poll.sentinels());
     }
 
-    /** Sentinels that die together with a master cannot replace it. */
-    private static SentinelReports withoutKilledSentinels(DeploymentSnapshot poll, BiPredicate<String, NodeId> isHit) {
-        List<NodeAddress> killed = poll.sentinels().all().stream()
-                .filter(one -> poll.hosts().stream()
-                        .anyMatch(host -> host.has(one.address())
-                                && isHit.test(host.host().name(), one.key())))
-                .map(SentinelReports.SentinelReport::address)
-                .toList();
-        return poll.sentinels().after(killed::contains);
+    /** Sentinels that die together with a master cannot replace it. Their reports can be older than the poll that shows the dead master. */
+    private static DeploymentSnapshot withoutKilledSentinels(DeploymentSnapshot poll, Timeline timeline, long micros) {
+        List<NodeAddress> killed = new ArrayList<>();
+        for (TraceEvent event : timeline.events(micros - NEXT_POLL_MICROS, micros + 1)) {
+            if (event instanceof TraceEvent.FaultInjected injected
+                    && injected.fault() instanceof Fault.KillHost(String name)) {
+                poll.sentinels().all().stream()
+                        .filter(one -> one.answers() && one.asOfMicros() < event.timeMicros() + ONE_FAULT_MICROS)
+                        .map(SentinelReports.SentinelReport::address)
+                        .filter(address -> isOn(name, address, poll))
+                        .forEach(killed::add);
+            }
+        }
+        return killed.isEmpty() ? poll : poll.with(poll.sentinels().after(killed::contains));
+    }
+
+    private static boolean isOn(String name, NodeAddress address, DeploymentSnapshot poll) {
+        return poll.hosts().stream().anyMatch(host -> host.host().name().equals(name) && host.has(address));
     }
 
     private static boolean missesChange(DeploymentSnapshot poll, List<TraceEvent> events) {
@@ -149,10 +159,14 @@ public final class ShownMoments {
                 : events;
     }
 
-    /** Whether one of the events stops a node that still answers in this poll. A lab draws its Sentinels by their processes, and so needs no report of them. */
+    /** Whether one of the events stops a node that still answers in this poll. */
     private static boolean missesStop(DeploymentSnapshot poll, List<TraceEvent> events) {
         return events.stream().anyMatch(event -> switch (event) {
             case TraceEvent.ProcessChanged it -> it.state() != ProcessState.RUNNING && poll.answers(it.node());
+            // a host counts as running until its Sentinel has missed a poll
+            case TraceEvent.FaultInjected it ->
+                it.fault() instanceof Fault.KillHost(String name)
+                        && poll.sentinels().answering().stream().anyMatch(address -> isOn(name, address, poll));
             case TraceEvent.Answering it ->
                 !it.answers()
                         && poll.sentinels()

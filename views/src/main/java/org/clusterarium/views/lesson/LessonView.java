@@ -119,11 +119,14 @@ public final class LessonView extends VBox {
         updates.unsubscribe();
     }
 
-    private void skip(Experiment experiment, ExperimentRun run) {
-        if (run.waitsFor().filter(Experiment.Until.class::isInstance).isPresent()) {
-            viewModel.showProblem(texts.get("skipped.wait"));
-        }
-        viewModel.skip(experiment);
+    /** The present problem, or else a warning that holds for all later pages too. */
+    private String problemText() {
+        boolean hasSkipped = viewModel.lesson().get().stream()
+                .flatMap(given -> given.pages().stream())
+                .flatMap(page -> page.experiment().flatMap(viewModel::run).stream())
+                .anyMatch(ExperimentRun::hasSkippedCondition);
+        String present = viewModel.problem().get();
+        return present.isEmpty() && hasSkipped ? texts.get("skipped.wait") : present;
     }
 
     private void turnForward() {
@@ -135,7 +138,7 @@ public final class LessonView extends VBox {
     }
 
     private void show() {
-        problem.setText(viewModel.problem().get());
+        problem.setText(problemText());
         Parts.show(problem, !problem.getText().isEmpty());
         Optional<Lesson> given = viewModel.lesson().get();
         if (given.isEmpty()) {
@@ -322,7 +325,7 @@ public final class LessonView extends VBox {
         Label label = line(new ExperimentWords(texts.locale()).waiting(run));
         label.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(label, Priority.ALWAYS);
-        HBox row = new HBox(label, waited, button("skip", () -> skip(experiment, run)));
+        HBox row = new HBox(label, waited, button("skip", () -> viewModel.skip(experiment)));
         row.getStyleClass().add("lesson-row");
         return row;
     }

@@ -308,6 +308,10 @@ final class OperationReport implements OperationListener {
         if (state.operation().plan().kind() == PlanKind.UNDO && !state.hasChangedNothing()) {
             return "To continue the rollback, run clusterarium cluster resume HOST:PORT; to end it as it stands, add --leave.";
         }
+        if (!state.hasChangedNothing()
+                && state.operation().plan().moves().stream().anyMatch(move -> state.hasRestarted(move.source()))) {
+            return "To continue, run clusterarium cluster resume HOST:PORT.";
+        }
         return state.hasChangedNothing()
                 ? "Nothing was changed."
                 : "To continue, run clusterarium cluster resume HOST:PORT; to undo, add --roll-back.";

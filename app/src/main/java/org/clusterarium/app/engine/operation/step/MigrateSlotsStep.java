@@ -91,7 +91,7 @@ final class MigrateSlotsStep implements Step {
     @Override
     public void run(StepIo io) {
         awaitSituations(io);
-        if (context.keepsValuesOf(move.target())) {
+        if (context.keepsTarget(move)) {
             // mark first: a client that misses a deleted key must be sent to the target
             new DuplicateKeys(io, source(), target()).deleteAtSource(markHalfMoved(io));
         }

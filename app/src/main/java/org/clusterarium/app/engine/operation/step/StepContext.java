@@ -247,10 +247,16 @@ public final class StepContext {
         return now.has(Capability.BUS);
     }
 
-    /** Whether the user lets this target's values win. That never holds for a target that has restarted, because its values may be the older ones. */
-    boolean keepsValuesOf(NodeId target) {
+    /**
+     * Whether the user lets the target's values win. That never holds where they are known to be the older ones: after a restart of the target, and for copies
+     * of a source that has served its keys all the time.
+     */
+    boolean keepsTarget(SlotMove move) {
+        boolean isSourceIntact = options.move().ownCopies()
+                && plan.moves().stream().anyMatch(planned -> planned.source().equals(move.source()));
         return options.keepsTarget()
-                && state.filter(known -> known.hasRestarted(target)).isEmpty();
+                && !isSourceIntact
+                && state.filter(known -> known.hasRestarted(move.target())).isEmpty();
     }
 
     /** The deployment when the operation began. */
