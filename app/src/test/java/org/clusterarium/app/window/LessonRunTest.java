@@ -59,6 +59,8 @@ class LessonRunTest extends LessonClaims {
     private boolean isDone(Experiment experiment) {
         return get(() -> {
             window.moment().clock().ifPresent(clock -> clock.run(SimulationClock.AS_FAST_AS_POSSIBLE));
+            // as in each frame of the window: an experiment waits until the picture has shown a promotion
+            window.moment().pulse(1_000_000);
             window.lesson().pulse(1_000_000);
             assertThat(window.lesson().problem().get()).isEmpty();
             return window.lesson().run(experiment).filter(ExperimentRun::isDone).isPresent();
