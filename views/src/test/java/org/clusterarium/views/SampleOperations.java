@@ -82,6 +82,7 @@ public final class SampleOperations implements Operations, Inspection {
     private ClusterSurvey survey = survey(SampleScript.snapshot(SampleDeployment.START));
     private Optional<String> refusal = Optional.empty();
     private Optional<OperationProgress> current = Optional.empty();
+    private CompletionStage<Void> rollbackCheck = CompletableFuture.completedFuture(null);
     private boolean holding;
     private Optional<KeyInventory> keys = Optional.empty();
     private boolean canInvestigate = true;
@@ -446,6 +447,16 @@ public final class SampleOperations implements Operations, Inspection {
     @Override
     public void cancel() {
         asked.add("cancel");
+    }
+
+    /** From now on the servers forbid a rollback. */
+    public void refuseRollback(Reason why) {
+        rollbackCheck = CompletableFuture.failedFuture(new RefusedException(why.text(), why));
+    }
+
+    @Override
+    public CompletionStage<Void> checkRollback() {
+        return rollbackCheck;
     }
 
     @Override

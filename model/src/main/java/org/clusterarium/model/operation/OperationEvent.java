@@ -1,6 +1,8 @@
 package org.clusterarium.model.operation;
 
+import java.util.Optional;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
 
@@ -38,9 +40,15 @@ public sealed interface OperationEvent {
     record Noted(NodeId node, boolean returned, String runId, String version, long keys, String settings)
             implements OperationEvent {}
 
-    /** The {@code run_id} of a master before its slots move. Another one at a later attempt proves a restart. */
+    /**
+     * The identity of a master before its slots move.
+     *
+     * @param runId its {@code run_id}; another one at a later attempt proves a restart
+     * @param replicationId its {@code master_replid}; a successor that does not know it may have copied the master after a restart
+     */
     @WireName("Identified")
-    record Identified(NodeId master, String runId) implements OperationEvent {}
+    record Identified(
+            NodeId master, String runId, @RecordCodec.Added Optional<String> replicationId) implements OperationEvent {}
 
     /** The absolute path of the folder that a backup writes to. A later process resumes it there. */
     @WireName("Saving")

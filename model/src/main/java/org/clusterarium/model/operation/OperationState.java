@@ -130,11 +130,10 @@ public final class OperationState {
                         && reason(step).filter(OperationState::isRefusedSetting).isEmpty();
     }
 
-    /** The {@code run_id} that a source or target had before its slots moved; empty if the journal has none. */
-    public Optional<String> runIdOf(NodeId master) {
+    /** The ids that a source or target had before its slots moved; empty if the journal has none. */
+    public Optional<OperationEvent.Identified> identityOf(NodeId master) {
         return eventsOf(OperationEvent.Identified.class)
                 .filter(event -> event.master().equals(master))
-                .map(OperationEvent.Identified::runId)
                 .findFirst();
     }
 

@@ -33,6 +33,9 @@ public interface Operations {
     /** Requests cancellation at the next safe point. Moved slots stay moved; {@link RecoveryAdvisor} can plan a rollback. */
     void cancel();
 
+    /** Asks the servers whether the moves of the current operation may be rolled back. The stage fails if that could bring old values back. Changes nothing. */
+    CompletionStage<Void> checkRollback();
+
     /** Changes the rate limits, from the next command on. */
     void setPace(OperationPace pace);
 

@@ -164,6 +164,7 @@ public enum PlanObstacle {
             "the removed replica {0} may have the last copy of its keys. Do not reset it. Connect to it too, and repair the cluster"),
     KEYS_LEFT("{1} may still have keys of these slots: {0}"),
     NOTHING_TO_UNDO("There is nothing left to undo"),
+    UNDO_REVIVES("A rollback could bring old values back, because {0} may have restarted. Finish the move first"),
     UNDO_IMPOSSIBLE("This cannot be undone now: a step is final, or a server is gone or has another role"),
     NOT_COMBINABLE("The staged plan contains more than moved slots. Apply or discard it before you drag slots"),
 
@@ -460,7 +461,6 @@ public enum PlanObstacle {
             "copies of keys that did not move are left on {1}, in slots {0}. A repair would treat them as keys that are moving: {2}"),
     SERVERS_GO_ON("node {1} still moves these slots: {0}"),
     MARKS_NOT("node {0} refuses to mark the slots: {1}"),
-    OWNS_AGAIN("node {0} owns slots {1} now"),
     LISTS_NO_KEYS("node {0} does not list its keys: {1}"),
     OWNERS_DISPUTED("source and target do not agree on who owns slots {0}"),
     HIDES_MIGRATIONS("node {0} does not list its slot migrations: {1}"),

@@ -183,6 +183,11 @@ final class FrozenOperations implements Operations, Inspection {
     }
 
     @Override
+    public CompletionStage<Void> checkRollback() {
+        throw unsupported();
+    }
+
+    @Override
     public void setPace(OperationPace pace) {
         throw unsupported();
     }

@@ -247,7 +247,8 @@ final class ConnectedWindow implements AutoCloseable {
         }
     }
 
-    private String evidence() {
+    /** All texts of the window, for the message of a failure. */
+    String evidence() {
         return get(() -> {
             StringBuilder text = new StringBuilder();
             collect(stage.getScene().getRoot(), text);

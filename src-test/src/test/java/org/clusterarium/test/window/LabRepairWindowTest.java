@@ -51,7 +51,8 @@ class LabRepairWindowTest {
 
             window.press("healAll");
 
-            Await.until("the failover is done", TIMEOUT_SECONDS, () -> window.isShown("operation-close"));
+            Await.until(
+                    "the failover is done", TIMEOUT_SECONDS, () -> window.isShown("operation-close"), window::evidence);
             assertThat(window.text("operation-phase")).contains("DONE");
             awaitMaster(window, "A");
             window.picture("lab-repaired-" + kind);

@@ -21,6 +21,7 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /** The operation under way, or the last one until it is dismissed: read once per frame, shown ten times a second. Needs no toolkit. */
@@ -31,6 +32,7 @@ public final class RunningOperationViewModel {
     private final MomentViewModel moment;
     private final StagedPlanViewModel staged;
     private final Executor windowThread;
+    private final LatestRequest rollbackCheck;
     private final ReadOnlyObjectWrapper<Optional<OperationSummary>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<Finding>> strayKeys = new ReadOnlyObjectWrapper<>(List.of());
@@ -46,9 +48,13 @@ public final class RunningOperationViewModel {
         this.moment = moment;
         this.staged = staged;
         this.windowThread = windowThread;
+        rollbackCheck = new LatestRequest(windowThread);
         isHandOverUnsafe = Bindings.createBooleanBinding(
                 () -> isHandOverUnsafe(moment.snapshot().get()), shown, moment.snapshot());
-        moment.deployment().subscribe((before, after) -> refresh());
+        moment.deployment().subscribe((before, after) -> {
+            rollbackCheck.cancel();
+            refresh();
+        });
     }
 
     /** The operation to show; empty while there is none. */
@@ -193,12 +199,27 @@ public final class RunningOperationViewModel {
     /** Stages the rollback, and cancels a stopped operation. A failed one stays if the rollback is refused, so that the user can try again. */
     public void stageUndo() {
         shown.get().ifPresent(operation -> {
-            boolean hasFailed = operation.phase() == OperationPhase.FAILED;
-            if (operation.isStopped() && !hasFailed) {
-                cancel();
+            if (operation.isStopped()
+                    && !operation.progress().state().operation().plan().moves().isEmpty()) {
+                // ask first: a cancelled move could no longer be finished
+                moment.operations()
+                        .ifPresent(port -> rollbackCheck.await(
+                                port.checkRollback().thenApply(passed -> operation),
+                                this::stageUndo,
+                                refusal -> staged.showProblem(
+                                        StagingProblem.of(StagingProblem.Kind.IMPOSSIBLE, refusal))));
+            } else {
+                stageUndo(operation);
             }
-            staged.stageRollback(operation.progress().state(), hasFailed ? this::end : this::dismiss);
         });
+    }
+
+    private void stageUndo(OperationSummary operation) {
+        boolean hasFailed = operation.phase() == OperationPhase.FAILED;
+        if (operation.isStopped() && !hasFailed) {
+            cancel();
+        }
+        staged.stageRollback(operation.progress().state(), hasFailed ? this::end : this::dismiss);
     }
 
     /** Ends an operation that has failed, and shows it no longer. */
@@ -218,6 +239,7 @@ public final class RunningOperationViewModel {
     }
 
     private void act(Consumer<Operations> action) {
+        rollbackCheck.cancel();
         moment.operations().ifPresent(action);
         refresh();
     }

@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.model.watch.SimulationClock;
+import org.clusterarium.views.chaos.ExplainedSteps;
 import org.clusterarium.views.chaos.HostControl;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Clip;
@@ -90,6 +91,7 @@ final class WindowActions {
         registry.add("forward", "Right", this::needsPast, steps::forward);
         registry.add("previousEvent", "Shift+Left", this::needsDeployment, view::toPreviousEvent);
         registry.add("nextEvent", "Shift+Right", this::needsPast, view::toNextEvent);
+        registry.add("speed.explain", "", this::needsDeployment, () -> moment.explain(new ExplainedSteps()::since));
         registry.add("speed.quarter", "Alt+1", this::needsPast, () -> play(0.25));
         registry.add("speed.normal", "Alt+2", this::needsPast, () -> play(1));
         registry.add("speed.double", "Alt+3", this::needsPast, () -> play(2));

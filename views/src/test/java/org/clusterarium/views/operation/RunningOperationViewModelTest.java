@@ -285,6 +285,21 @@ class RunningOperationViewModelTest {
     }
 
     @Test
+    void aMoveCanStillBeFinishedIfTheServersForbidItsRollback() {
+        Reason why = Reason.of(PlanObstacle.UNDO_REVIVES, HOST01_6381);
+        port.refuseRollback(why);
+        port.finishSteps(1);
+        happens(new OperationEvent.Begun(1), new OperationEvent.Failed(1, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
+        moved(SlotSet.of(new SlotRange(0, 127)));
+
+        running.stageUndo();
+
+        assertThat(operations.staged().problem().get().orElseThrow().reason()).contains(why);
+        assertThat(operations.staged().staged().get()).isEmpty();
+        assertThat(port.asked()).doesNotContain("cancel");
+    }
+
+    @Test
     void aRefusedUndoCanBeTriedAgain() {
         port.finishSteps(4);
         running.pulse(0);

@@ -12,6 +12,7 @@ import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.base.SourceLogin;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.run.JournalFile;
+import org.clusterarium.app.engine.operation.run.MasterRestarts;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.operation.run.OperationRun;
 import org.clusterarium.app.engine.session.ConnectionRequest;
@@ -113,21 +114,17 @@ public final class ResumeCommand extends ServerCommand {
         boolean rollsBack = ending != null && ending.rollBack && plan.kind() != PlanKind.UNDO;
         // discover the Sentinels first, because they may need a different login
         session.sentinels();
+        PlainNames names = new PlainNames(now, plan.nodes());
         if (dryRun && !rollsBack) {
             return recoveries.printRemaining(
                     RecoveryAdvisor.advise(OperationRun.left(path), views), path, JournalFile.isInUse(path));
         }
         if (dryRun) {
-            Recovery recovery = RecoveryAdvisor.advise(OperationRun.left(path), views);
-            warnAboutIrreversibleSteps(recovery, OperationRun.left(path), now);
-            Plan back = Rollbacks.reversed(recovery, views);
-            new PlanReport(console, back, now).steps();
-            return back.isEmpty() ? 0 : 1;
+            return withLeaveHint(names, () -> printRollback(session, path, views));
         }
 
         environment.logInAtSource(session, request, plan);
 
-        PlainNames names = new PlainNames(now, plan.nodes());
         OperationReport report = new OperationReport(console, environment.in(), names);
         try (OperationRun run =
                 OperationRun.reopen(session.context(environment.backups()), path, options, pace.pace, report)) {
@@ -188,6 +185,20 @@ public final class ResumeCommand extends ServerCommand {
 
     private int leave(OperationRun run, List<NodeView> views) throws IOException {
         return new RecoveryReport(console, views).left(run.abandon(views), run.journal());
+    }
+
+    /** Prints the steps of the rollback, or refuses it as the real one would. */
+    private int printRollback(Session session, Path journal, List<NodeView> views) throws IOException {
+        OperationState state = OperationRun.left(journal);
+        ClusterTopology now = MergedView.of(views);
+        Recovery recovery = RecoveryAdvisor.advise(state, views);
+        warnAboutIrreversibleSteps(recovery, state, now);
+        Plan back = Rollbacks.reversed(recovery, views);
+        if (!back.isEmpty()) {
+            new MasterRestarts(session.gateway(), JournalFile.startedMillis(journal)).requireNoOldCopies(state, now);
+        }
+        new PlanReport(console, back, now).steps();
+        return back.isEmpty() ? 0 : 1;
     }
 
     private int rollBack(Session session, OperationRun run, List<NodeView> views) throws IOException {

@@ -224,6 +224,11 @@ public final class ServerCapabilities {
         return Optional.of(of(node).runId()).filter(id -> !id.isEmpty());
     }
 
+    /** The {@code master_replid} of a node; empty if the node was not asked, or did not tell it. */
+    public Optional<String> replicationId(NodeId node) {
+        return of(node).replicationId();
+    }
+
     /** The format in which the node sends keys. */
     public KeyFormat format(NodeId node) {
         return of(node).format();

@@ -35,6 +35,7 @@ import org.clusterarium.model.preview.MoveRates;
  * @param nodeTimeoutMillis its {@code cluster-node-timeout}; {@link Long#MAX_VALUE} if not reported
  * @param refusals why it refuses writes, if it does
  * @param runId the {@code run_id} of its process; empty if not reported
+ * @param replicationId its {@code master_replid}
  */
 public record ServerFeatures(
         KeyFormat format,
@@ -49,7 +50,8 @@ public record ServerFeatures(
         long keys,
         long nodeTimeoutMillis,
         Set<WriteObstacle> refusals,
-        String runId) {
+        String runId,
+        Optional<String> replicationId) {
     /** Lists the function libraries; {@link #libraries} parses the reply. */
     public static final NodeCommand LIBRARIES = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
 
@@ -67,7 +69,8 @@ public record ServerFeatures(
             0,
             Long.MAX_VALUE,
             Set.of(),
-            "");
+            "",
+            Optional.empty());
 
     /** Atomic slot migration sends large values as these commands. A target that has renamed one of them drops the keys. */
     private static final List<String> COPY_COMMANDS = List.of(
@@ -132,7 +135,8 @@ public record ServerFeatures(
                 WriteCheck.refusals(
                         ServerState.of(NodeInfo.of(info), false),
                         ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()))),
-                info.text("run_id").orElse(""));
+                info.text("run_id").orElse(""),
+                info.text("master_replid"));
     }
 
     private static boolean lacksCopyCommand(NodeReply described) {

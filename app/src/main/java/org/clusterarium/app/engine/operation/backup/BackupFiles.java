@@ -142,6 +142,10 @@ public final class BackupFiles {
         for (Path stale : replaced()) {
             BusyFiles.delete(stale);
         }
+        // a killed process leaves such a file, and its shard may have another master by now
+        for (Path part : files("redis-node-*.part")) {
+            BusyFiles.delete(part);
+        }
         byte[] text = Json.indented(topology.nodes().stream().map(Described::of).toList());
         write(folder.resolve(NODES), part -> Files.write(part, text));
         BusyFiles.delete(folder.resolve(FORMER_NODES));

@@ -17,6 +17,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
@@ -24,7 +25,7 @@ import org.clusterarium.model.topology.NodeId;
  * Finds the masters of moves that may have lost keys during an operation: they have restarted empty or without an AOF, or a replica has replaced a target.
  * The checks of earlier attempts prove nothing about them. Nor did those checks count the keys of slots that were still open.
  */
-final class MasterRestarts {
+public final class MasterRestarts {
     /** A server reports its uptime in whole seconds, by a clock that it caches. */
     private static final long UPTIME_ERROR_MILLIS = 1_200;
 
@@ -32,7 +33,7 @@ final class MasterRestarts {
     private final long startedMillis;
 
     /** @param startedMillis when the operation began, Unix time */
-    MasterRestarts(ClusterGateway gateway, long startedMillis) {
+    public MasterRestarts(ClusterGateway gateway, long startedMillis) {
         this.gateway = gateway;
         this.startedMillis = startedMillis;
     }
@@ -40,9 +41,11 @@ final class MasterRestarts {
     /** The events that note the processes of the masters which the journal does not know yet. */
     static List<OperationEvent.Identified> unnoted(OperationState state, ServerCapabilities capabilities) {
         return firstMoves(state).keySet().stream()
-                .filter(master -> state.runIdOf(master).isEmpty())
-                .flatMap(master ->
-                        capabilities.runId(master).map(runId -> new OperationEvent.Identified(master, runId)).stream())
+                .filter(master -> state.identityOf(master).isEmpty())
+                .flatMap(master -> capabilities
+                        .runId(master)
+                        .map(runId -> new OperationEvent.Identified(master, runId, capabilities.replicationId(master)))
+                        .stream())
                 .toList();
     }
 
@@ -54,9 +57,7 @@ final class MasterRestarts {
     Map<Reason, Integer> doubts(OperationState state, ClusterTopology now, boolean withReplaced) {
         Map<Reason, Integer> doubts = new LinkedHashMap<>();
         firstMoves(state).forEach((master, step) -> {
-            boolean hasRestarted = infoWithoutAof(gateway, now, master)
-                    .filter(info -> hasRestarted(state.runIdOf(master), info))
-                    .isPresent();
+            boolean hasRestarted = infoAfterRestart(state, now, master).isPresent();
             if (hasRestarted || withReplaced && isReplacedTarget(state, now, master)) {
                 doubts.put(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, master), step);
             }
@@ -65,41 +66,62 @@ final class MasterRestarts {
     }
 
     /**
-     * Refuses a rollback to a source that has restarted from an RDB file. Its old copies of the moved keys would become visible again. Blocks.
+     * Refuses a rollback to a source that has restarted from an RDB file, or to a replica that has copied it since. Old copies of the moved keys would become visible again. Blocks.
      *
      * @throws RefusedException with the way out
      */
-    void requireNoOldCopies(OperationState state, ClusterTopology now) {
+    public void requireNoOldCopies(OperationState state, ClusterTopology now) {
         for (NodeId source : state.operation().plan().moves().stream()
                 .map(SlotMove::source)
                 .distinct()
                 .toList()) {
-            if (infoWithoutAof(gateway, now, source)
-                    .filter(info -> hasRestarted(state.runIdOf(source), info) && !info.startedEmpty())
+            if (infoAfterRestart(state, now, source)
+                    .filter(info -> !info.startedEmpty())
                     .isPresent()) {
-                Reason restart = Reason.of(PlanObstacle.RESTARTED_SINCE, source);
+                Reason why = Reason.of(PlanObstacle.UNDO_REVIVES, source);
                 throw new RefusedException(
-                        "A rollback could bring old values back: " + restart.text()
-                                + ". Finish with cluster resume, run cluster fix, and then move the slots back with a new plan.",
-                        restart);
+                        why.text()
+                                + ", with cluster resume. Then run cluster fix, and move the slots back with a new plan.",
+                        why);
             }
         }
     }
 
     /** Whether a master may have older keys than when its moves began, or fewer. One that hides its {@code run_id} may. Blocks. */
     static boolean mayHaveLostKeys(ClusterGateway gateway, OperationState state, ClusterTopology now, NodeId master) {
-        return state.runIdOf(master)
-                .flatMap(noted -> infoWithoutAof(gateway, now, master)
-                        .map(info -> info.text("run_id")
-                                .map(runId -> !runId.equals(noted))
-                                // a silent master without slots has a successor
-                                .orElse(!now.slotsOf(master).isEmpty())))
-                .orElse(false);
+        return infoOfDivergedSuccessor(gateway, state, now, master).isPresent()
+                || state.identityOf(master)
+                        .flatMap(noted -> infoWithoutAof(gateway, now, master)
+                                .map(info -> info.text("run_id")
+                                        .map(runId -> !runId.equals(noted.runId()))
+                                        // a silent master without slots has a successor
+                                        .orElse(!now.slotsOf(master).isEmpty())))
+                        .orElse(false);
     }
 
-    private boolean hasRestarted(Optional<String> notedRunId, InfoReply info) {
-        if (notedRunId.isPresent()) {
-            return info.showsLossyRestart(notedRunId.get());
+    /** The INFO of the node that has a master's keys now; empty unless a restart may have changed them. */
+    private Optional<InfoReply> infoAfterRestart(OperationState state, ClusterTopology now, NodeId master) {
+        return infoWithoutAof(gateway, now, master)
+                .filter(info -> hasRestarted(state.identityOf(master), info))
+                .or(() -> infoOfDivergedSuccessor(gateway, state, now, master));
+    }
+
+    /**
+     * A restart gives a master a new replication id, which its replicas take over with the older data. A promoted replica keeps that id as its second one.
+     * Two failovers in a row also lose the noted id, and then a restart cannot be ruled out. The successor's own AOF proves nothing, because a full sync replaces it.
+     */
+    private static Optional<InfoReply> infoOfDivergedSuccessor(
+            ClusterGateway gateway, OperationState state, ClusterTopology now, NodeId master) {
+        Optional<String> noted = state.identityOf(master).flatMap(OperationEvent.Identified::replicationId);
+        return Successor.of(master, state.operation().before(), now)
+                .filter(successor -> noted.isPresent() && !successor.id().equals(master))
+                .map(successor -> info(gateway, successor))
+                .filter(info -> !info.text("master_replid2").equals(noted));
+    }
+
+    private boolean hasRestarted(Optional<OperationEvent.Identified> noted, InfoReply info) {
+        if (noted.isPresent()) {
+            return info.showsLossyRestart(noted.get().runId());
         }
         // older journals have no run ids
         long elapsedMillis = System.currentTimeMillis() - startedMillis;
@@ -111,8 +133,12 @@ final class MasterRestarts {
     private static Optional<InfoReply> infoWithoutAof(ClusterGateway gateway, ClusterTopology now, NodeId master) {
         return now.node(master)
                 .filter(node -> node.isMaster() && node.isUsable())
-                .map(node -> InfoReply.of(gateway.ask(node.address(), NodeCommand.of("INFO"))))
+                .map(node -> info(gateway, node))
                 .filter(info -> !info.hasKeysInAof());
+    }
+
+    private static InfoReply info(ClusterGateway gateway, ClusterNode node) {
+        return InfoReply.of(gateway.ask(node.address(), NodeCommand.of("INFO")));
     }
 
     /** Whether a replica has replaced a target before it was known to have the moved keys. */

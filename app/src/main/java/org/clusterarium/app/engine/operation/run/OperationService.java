@@ -215,6 +215,15 @@ public final class OperationService implements SessionWork {
     }
 
     @Override
+    public CompletionStage<Void> checkRollback() {
+        return tasks.submit(() -> {
+                    List<NodeView> views = inspection.views();
+                    return currentRun().map(last -> last.rollbackDoubts(last.recovery(views), MergedView.of(views)));
+                })
+                .thenAccept(doubts -> {});
+    }
+
+    @Override
     public void setPace(OperationPace pace) {
         currentRun().ifPresent(operation -> operation.setPace(pace));
     }

@@ -86,7 +86,7 @@ final class MisplacedKeys {
         ClusterNode self = StepIo.ownEntry(view, node);
         SlotSet own = self.slots().and(slots);
         if (!own.isEmpty()) {
-            throw new RefusedException(PlanObstacle.OWNS_AGAIN, node, own.toString());
+            throw new RefusedException(PlanObstacle.OWNS_BY_NOW, node, own.toString());
         }
         if (self.openSlots().stream().anyMatch(open -> !slots.contains(open.slot()) && view.hasLostPeer(open))) {
             // these other slots would keep the node in CLUSTERDOWN

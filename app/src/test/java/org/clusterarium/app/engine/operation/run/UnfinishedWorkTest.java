@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
@@ -63,7 +64,7 @@ class UnfinishedWorkTest {
     @Test
     void theOnlyCopyStaysAfterTheSourceHasRestartedEmpty() {
         String runId = InfoReply.of(cluster.send(0, "INFO")).text("run_id").orElseThrow();
-        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), runId));
+        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), runId, Optional.empty()));
         cluster.server(0).kill();
         cluster.server(0).startAgain();
         UnfinishedWork work = new UnfinishedWork(gateway, state, now());
@@ -76,7 +77,7 @@ class UnfinishedWorkTest {
 
     @Test
     void aCopyStaysIfTheSourceHidesWhetherItHasRestarted() {
-        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), "earlier"));
+        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), "earlier", Optional.empty()));
         cluster.send(0, "ACL", "SETUSER", "default", "-info");
 
         new UnfinishedWork(gateway, state, now()).removeCopies();
@@ -86,7 +87,7 @@ class UnfinishedWorkTest {
 
     @Test
     void theOnlyCopyStaysAfterTheSourceHasRestartedWithAnEmptyAof() {
-        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), "earlier"));
+        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), "earlier", Optional.empty()));
         cluster.server(0).kill();
         cluster.server(0).startAgainWith("--appendonly", "yes");
 
@@ -118,7 +119,7 @@ class UnfinishedWorkTest {
     @Test
     void noRollbackLeadsToASourceThatHasLoadedOldCopies() {
         String runId = InfoReply.of(cluster.send(0, "INFO")).text("run_id").orElseThrow();
-        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), runId));
+        OperationState state = copyKey().after(new OperationEvent.Identified(id(0), runId, Optional.empty()));
         MasterRestarts restarts = new MasterRestarts(gateway, 0);
         restarts.requireNoOldCopies(state, now());
 
