@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.app.engine.monitor.poll.SessionWork;
 import org.clusterarium.app.engine.operation.OperationContext;
@@ -137,8 +138,22 @@ public final class OperationService implements SessionWork {
                 .map(last -> last.rollbackDoubts(last.recovery(views), now))
                 .orElse(List.of());
         OperationRun next = OperationRun.begin(context, journals, plan, now, options, pace, OperationListener.NONE);
-        doubts.forEach(doubt -> next.markUnverified(0, doubt));
-        return launch(next, next.attempt(now));
+        return launchOrRelease(next, () -> {
+            doubts.forEach(doubt -> next.markUnverified(0, doubt));
+            return next.attempt(now);
+        });
+    }
+
+    /** Releases the journal if no attempt can be prepared. Otherwise nobody could resume the operation once the cause is fixed. */
+    private OperationProgress launchOrRelease(OperationRun operation, Supplier<OperationRun.Attempt> preparation) {
+        OperationRun.Attempt attempt;
+        try {
+            attempt = preparation.get();
+        } catch (RuntimeException refused) {
+            operation.closeQuietly();
+            throw refused;
+        }
+        return launch(operation, attempt);
     }
 
     @Override
@@ -254,15 +269,7 @@ public final class OperationService implements SessionWork {
         return startExclusively(() -> {
             List<NodeView> views = inspection.views();
             OperationRun operation = reopen(id, MergedView.of(views), pace);
-            OperationRun.Attempt attempt;
-            try {
-                attempt = operation.attempt(views);
-            } catch (RuntimeException refused) {
-                // release the journal, or the operation could not be resumed once the cause is fixed
-                operation.closeQuietly();
-                throw refused;
-            }
-            return launch(operation, attempt);
+            return launchOrRelease(operation, () -> operation.attempt(views));
         });
     }
 
@@ -279,7 +286,7 @@ public final class OperationService implements SessionWork {
                     return operation.progress();
                 }
                 OperationRun back = operation.beginRollback(journals, recovery, now, OperationListener.NONE);
-                return launch(back, back.attempt(now));
+                return launchOrRelease(back, () -> back.attempt(now));
             }
         });
     }

@@ -42,7 +42,7 @@ class ReplacedSourceTest {
     private final ServerGateway gateway =
             new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT);
 
-    private final MasterRestarts restarts = new MasterRestarts(gateway, 0);
+    private final MasterRestarts restarts = new MasterRestarts(gateway, System.currentTimeMillis());
     private final RedisProcess source = cluster.server(0);
     private RedisProcess replica;
     private OperationState state;
