@@ -11,7 +11,6 @@
 
   <properties>
     <pictures/>
-    <test.compiler.args>-XX:+TieredCompilation</test.compiler.args>
     <test.jvm.args>-Xmx1g -Dglass.platform=Headless -Dprism.order=sw -Djava.awt.headless=true -Duser.timezone=UTC --enable-native-access=ALL-UNNAMED</test.jvm.args>
   </properties>
 

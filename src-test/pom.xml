@@ -9,8 +9,6 @@
   <artifactId>clusterarium-src-test</artifactId>
   <name>Clusterarium src-test</name>
   <properties>
-    <!-- the second compiler pays where windows are painted without a display, pixel by pixel -->
-    <test.compiler.args>-XX:+TieredCompilation</test.compiler.args>
     <headless.args>-Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot=glass -Dtestfx.robot.move_max_count=10 -Dtestfx.headless=true</headless.args>
   </properties>
 

@@ -11,8 +11,6 @@
 
   <properties>
     <!-- the headless platform of JavaFX: no display, software pipeline -->
-    <!-- the second compiler pays where windows are painted without a display, pixel by pixel -->
-    <test.compiler.args>-XX:+TieredCompilation</test.compiler.args>
     <test.jvm.args>-Xmx1g -Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot=glass -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</test.jvm.args>
   </properties>
 
@@ -52,6 +50,11 @@
     <dependency>
       <groupId>org.kordamp.ikonli</groupId>
       <artifactId>ikonli-materialdesign2-pack</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.clusterarium</groupId>
+      <artifactId>clusterarium-test-servers</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.testfx</groupId>

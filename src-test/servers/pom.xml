@@ -12,7 +12,8 @@
   <name>Clusterarium test-servers</name>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <!-- only tests use these classes -->
+    <maven.main.skip>${maven.test.skip}</maven.main.skip>
   </properties>
 
   <dependencies>
@@ -24,6 +25,10 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
     </dependency>
   </dependencies>
 </project>

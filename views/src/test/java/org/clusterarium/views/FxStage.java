@@ -7,17 +7,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
+import javafx.scene.image.PixelFormat;
 import javafx.scene.image.WritableImage;
 import javafx.stage.Stage;
 import javax.imageio.ImageIO;
@@ -43,7 +40,6 @@ public final class FxStage {
                 started.complete(null);
             }
             Platform.setImplicitExit(false);
-            Platform.runLater(() -> Thread.currentThread().setUncaughtExceptionHandler(FxStage::report));
         }
         if (Platform.isFxApplicationThread()) {
             return task.get();
@@ -64,19 +60,6 @@ public final class FxStage {
             task.run();
             return true;
         });
-    }
-
-    /**
-     * Passes a failure on, unless the headless screen has overflowed. That screen has 1000 by 1000 pixels and does not clip. TestFX would keep the failure of a
-     * tall window, and throw it in a later test.
-     */
-    private static void report(Thread thread, Throwable failure) {
-        boolean isOverflow = failure instanceof IndexOutOfBoundsException
-                && Stream.of(failure.getStackTrace())
-                        .anyMatch(frame -> frame.getClassName().endsWith(".HeadlessWindow"));
-        if (!isOverflow) {
-            thread.getThreadGroup().uncaughtException(thread, failure);
-        }
     }
 
     private static <T> T await(CompletableFuture<T> future) {
@@ -118,16 +101,11 @@ public final class FxStage {
         WritableImage image = onFx(() -> stage.getScene().snapshot(null));
         int width = (int) image.getWidth();
         int height = (int) image.getHeight();
+        int[] pixels = new int[width * height];
+        image.getPixelReader().getPixels(0, 0, width, height, PixelFormat.getIntArgbInstance(), pixels, 0, width);
         BufferedImage copy = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
-        Map<Integer, Integer> colours = new HashMap<>();
-        for (int y = 0; y < height; y++) {
-            for (int x = 0; x < width; x++) {
-                int colour = image.getPixelReader().getArgb(x, y);
-                copy.setRGB(x, y, colour);
-                colours.merge(colour, 1, Integer::sum);
-            }
-        }
-        int most = Collections.max(colours.values());
+        copy.getRaster().setDataElements(0, 0, width, height, pixels);
+        int most = countOfBackground(pixels);
         assertThat((double) most / width / height)
                 .as("part of " + name + " that is empty")
                 .isLessThan(MAX_EMPTY);
@@ -139,5 +117,21 @@ public final class FxStage {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    /** How many pixels have the colour that fills more than half of the picture. Without such a colour, the result is at most half of all. */
+    private static int countOfBackground(int[] pixels) {
+        // the majority vote of Boyer and Moore: a map of all colours took most of the time of a picture
+        int colour = 0;
+        int lead = 0;
+        for (int pixel : pixels) {
+            colour = lead == 0 ? pixel : colour;
+            lead += pixel == colour ? 1 : -1;
+        }
+        int count = 0;
+        for (int pixel : pixels) {
+            count += pixel == colour ? 1 : 0;
+        }
+        return count;
     }
 }

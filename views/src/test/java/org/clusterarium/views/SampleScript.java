@@ -58,9 +58,20 @@ final class SampleScript {
     private static final long SNAPSHOT_EVERY = 200_000;
     private static final long SYNCED = BOOT + 640_000;
 
+    /** Immutable, so all tests share them. */
+    private static final List<DeploymentSnapshot> SNAPSHOTS = snapshots();
+
     private SampleScript() {}
 
     static Timeline write() {
+        RecordedTimeline timeline = new RecordedTimeline();
+        SNAPSHOTS.forEach(timeline::append);
+        events().forEach(timeline::append);
+        SampleTraffic.write().forEach(timeline::append);
+        return timeline;
+    }
+
+    private static List<DeploymentSnapshot> snapshots() {
         TreeSet<Long> moments = new TreeSet<>(List.of(
                 KILL,
                 FIRST_PFAIL,
@@ -75,11 +86,7 @@ final class SampleScript {
         for (long at = START; at <= END; at += SNAPSHOT_EVERY) {
             moments.add(at);
         }
-        RecordedTimeline timeline = new RecordedTimeline();
-        moments.forEach(at -> timeline.append(snapshot(at)));
-        events().forEach(timeline::append);
-        SampleTraffic.write().forEach(timeline::append);
-        return timeline;
+        return moments.stream().map(SampleScript::snapshot).toList();
     }
 
     static boolean alive(NodeId node, long at) {

@@ -27,10 +27,8 @@ class DocumentedCommandsTest {
     private static final Pattern PROGRAM = Pattern.compile("(?:^|.*[\\s/(])clusterarium (.+)");
     private static final Pattern MAVEN_OPTION = Pattern.compile("-(P|pl |Dtest=)'?([\\w.,*-]+)");
 
-    private static CommandLine program() {
-        return ClusterariumCommand.commandLine(
-                new Environment(new Properties(), Map.of(), InputStream.nullInputStream()));
-    }
+    private static final CommandLine COMMANDS =
+            ClusterariumCommand.commandLine(new Environment(new Properties(), Map.of(), InputStream.nullInputStream()));
 
     @Test
     void commandsOfTheProgramExistWithTheirOptions() throws IOException {
@@ -68,7 +66,7 @@ class DocumentedCommandsTest {
 
     private static List<String> unknownWords(Path file, String typed) {
         List<String> wrong = new ArrayList<>();
-        CommandLine command = program();
+        CommandLine command = COMMANDS;
         // words after -- belong to another program
         for (String word : typed.replaceFirst(" -- .*", "").split("[\\s)]+")) {
             CommandSpec spec = command.getCommandSpec();
@@ -89,7 +87,7 @@ class DocumentedCommandsTest {
     @Test
     void everyCommandIsExplained() throws IOException {
         String page = Files.readString(ROOT.resolve("docs/commands.md"));
-        for (CommandLine group : program().getSubcommands().values()) {
+        for (CommandLine group : COMMANDS.getSubcommands().values()) {
             assertThat(group.getSubcommands().values().stream()
                             .map(CommandLine::getCommandName)
                             .filter(name -> !page.contains("`" + name + "`")
