@@ -27,6 +27,8 @@
   <properties>
     <!-- man pages, the gallery of lessons, notices, the SBOM and the start cache: only -Prelease, -Pinstaller and -Pbench make them -->
     <release.skip>true</release.skip>
+    <!-- the second web page, for browsers that refuse WebAssembly: releases have it, and only slow tests use it -->
+    <page.javascript>false</page.javascript>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <!-- embedded-node overrides this with 17: the node jar runs on the machine's default java -->
@@ -66,8 +68,8 @@
     <!-- errors of Error Prone stop every build. Looking for warnings doubles the time of compiling, so only -Pnightly does -->
     <lint.args>-XepDisableAllWarnings</lint.args>
     <test.jvm.args>-Xmx1g</test.jvm.args>
-    <!-- most tests are over before the second compiler pays: without it those of model, node and simulator take 40 % less processor time -->
-    <test.compiler.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.compiler.args>
+    <!-- most tests are over before the second compiler pays: without it they take 40 % less processor time. The larger sizes save full collections -->
+    <test.compiler.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=200m</test.compiler.args>
     <testfx.version>4.0.18</testfx.version>
   </properties>
 
@@ -306,6 +308,8 @@
           <version>3.16.0</version>
           <configuration>
             <fork>true</fork>
+            <!-- javac begins with 8 MB, and would collect its whole heap each time that it grows -->
+            <meminitial>1g</meminitial>
             <!-- javac is over before the second compiler pays: without it a build takes half the processor time -->
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
@@ -509,6 +513,7 @@
       </modules>
       <properties>
         <test.excludedGroups>nightly</test.excludedGroups>
+        <page.javascript>true</page.javascript>
       </properties>
     </profile>
     <profile>
@@ -588,6 +593,7 @@
       <properties>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <release.skip>false</release.skip>
+        <page.javascript>true</page.javascript>
         <test>*Benchmark</test>
         <test.compiler.args>-XX:+TieredCompilation</test.compiler.args>
       </properties>
@@ -613,6 +619,7 @@
       </modules>
       <properties>
         <test.excludedGroups>nightly</test.excludedGroups>
+        <page.javascript>true</page.javascript>
       </properties>
     </profile>
     <profile>
@@ -623,6 +630,7 @@
       </modules>
       <properties>
         <test.excludedGroups/>
+        <page.javascript>true</page.javascript>
         <lint.args>-XepDisableWarningsInGeneratedCode</lint.args>
       </properties>
     </profile>
@@ -634,6 +642,7 @@
       </modules>
       <properties>
         <release.skip>false</release.skip>
+        <page.javascript>true</page.javascript>
       </properties>
     </profile>
     <profile>
@@ -644,6 +653,7 @@
       </modules>
       <properties>
         <release.skip>false</release.skip>
+        <page.javascript>true</page.javascript>
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>

@@ -68,13 +68,21 @@
               <executable>java</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
+                <argument>-Xms2g</argument>
+                <argument>-Xmn1200m</argument>
                 <argument>-Xmx3g</argument>
-                <argument>-XX:+UseSerialGC</argument>
+                <argument>-XX:+UseParallelGC</argument>
+                <argument>-XX:+UseCompactObjectHeaders</argument>
+                <!-- with less inlining, the second compiler is done early enough to pay -->
+                <argument>-XX:InlineSmallCode=500</argument>
+                <argument>-XX:FreqInlineSize=50</argument>
+                <argument>-XX:MaxInlineLevel=4</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>org.clusterarium.web.build.PageBuild</argument>
                 <argument>${project.basedir}</argument>
                 <argument>${page.compile}</argument>
+                <argument>${page.javascript}</argument>
                 <argument>${page.address}</argument>
               </arguments>
             </configuration>

@@ -34,8 +34,11 @@ public final class WebPage {
         String name = FOLDER + kind.name().toLowerCase(Locale.ROOT) + ".html";
         try (InputStream in = WebPage.class.getClassLoader().getResourceAsStream(name)) {
             if (in == null) {
-                throw new IOException("This build has no web page: it was built with -Dquick or -Prun. "
-                        + "Add -Dpage.compile=true to the build, or use a package.");
+                throw new IOException(
+                        kind == Kind.WASM
+                                ? "This build has no web page: it was built with -Dquick or -Prun. "
+                                        + "Add -Dpage.compile=true to the build, or use a package."
+                                : "This build has no web page in JavaScript. Build with -Prelease, or use a package.");
             }
             String page = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             // the reader of scenarios knows this escape

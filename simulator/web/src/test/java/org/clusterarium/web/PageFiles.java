@@ -20,11 +20,6 @@ final class PageFiles {
         return Files.readString(built("classes/clusterarium-page/wasm.html"));
     }
 
-    /** The page for browsers that refuse the other one. */
-    static String javaScript() throws IOException {
-        return Files.readString(built("classes/clusterarium-page/javascript.html"));
-    }
-
     private static Path built(String name) {
         Path file = TARGET.resolve(name).toAbsolutePath();
         Needed.that(Files.exists(file), "The page was left out of this build: build without -Dquick");

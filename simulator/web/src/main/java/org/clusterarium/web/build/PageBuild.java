@@ -17,20 +17,19 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
  * Compiles the simulator for browsers and writes the pages without their scenario. Compiles only if a class has changed that is in the pages.
  *
- * <p>Arguments: folder of this module, whether to compile if something changed, and the public address of the pages, if they have one. Without compiling, old pages
- * are deleted, so that the program never saves a page that simulates differently from the program.
+ * <p>Arguments: folder of this module, whether to compile if something changed, whether to compile the page in JavaScript too, and the public address of the
+ * pages, if they have one. An old page that is not compiled again is deleted, so that the program never saves a page that simulates differently from the program.
  */
 public final class PageBuild {
     private static final String RESULT = "classes/clusterarium-page";
     private static final List<String> MODULES =
             List.of("model", "embedded-node", "simulator", "views", "simulator/web");
-    private static final String WASM = "simulator.wasm";
-    private static final String SCRIPT = "simulator.mjs";
 
     private final Path project;
     private final Path target;
@@ -41,42 +40,61 @@ public final class PageBuild {
     }
 
     public static void main(String[] arguments) throws IOException {
-        new PageBuild(Path.of(arguments[0]))
-                .update(Boolean.parseBoolean(arguments[1]), arguments.length > 2 ? arguments[2] : "");
-    }
-
-    private void update(boolean compiles, String address) throws IOException {
-        Path stamp = target.resolve("page/stamp");
-        // the stamp holds the hash of the sources, and then the names of the compiled classes
-        List<String> stampLines = Files.exists(stamp) ? Files.readAllLines(stamp) : List.of("");
-        if (!stampLines.getFirst().equals(hash(stampLines.subList(1, stampLines.size())))) {
-            delete(target.resolve(RESULT));
-            delete(target.resolve("page"));
-            if (!compiles) {
-                System.out.println("The web page is left out of this build. -Dpage.compile=true compiles it.");
-                return;
-            }
-            List<String> lines = new ArrayList<>(new TreeSet<>(compile()));
-            lines.addFirst(hash(lines));
-            Files.write(stamp, lines);
+        PageBuild build = new PageBuild(Path.of(arguments[0]));
+        boolean compiles = Boolean.parseBoolean(arguments[1]);
+        boolean withJavaScript = compiles && Boolean.parseBoolean(arguments[2]);
+        PageTemplate template =
+                new PageTemplate(build.project.resolve("src/main/page"), arguments.length > 3 ? arguments[3] : "");
+        // one after the other: both at once failed in one of five builds
+        build.update(new Page("wasm.html", "simulator.wasm", PageCompiler::wasm, template::withWasm), compiles);
+        build.update(
+                new Page("javascript.html", "simulator.mjs", PageCompiler::javaScript, template::withScript),
+                withJavaScript);
+        if (!compiles && !Files.exists(build.target.resolve(RESULT).resolve("wasm.html"))) {
+            System.out.println("The web page is left out of this build. -Dpage.compile=true compiles it.");
         }
-        PageTemplate template = new PageTemplate(project.resolve("src/main/page"), address);
-        Path result = Files.createDirectories(target.resolve(RESULT));
-        Files.writeString(result.resolve("wasm.html"), template.withWasm(target.resolve("page/" + WASM)));
-        Files.writeString(result.resolve("javascript.html"), template.withScript(target.resolve("page/" + SCRIPT)));
     }
 
     /**
-     * Compiles one target after the other: both at once failed in one of five builds.
+     * One of the two pages.
      *
-     * @return names of the classes that are reached
+     * @param code the name of the file that TeaVM writes
+     * @param compilation writes that file, and returns the names of the classes in it
      */
-    private Collection<String> compile() throws IOException {
+    private record Page(
+            String name, String code, BiFunction<PageCompiler, String, Collection<String>> compilation, Filling html) {}
+
+    /** Puts compiled code into the template. */
+    private interface Filling {
+        String with(Path code) throws IOException;
+    }
+
+    private void update(Page page, boolean compiles) throws IOException {
+        Path code = target.resolve("page").resolve(page.code());
+        Path stamp = code.resolveSibling(page.code() + ".stamp");
+        Path html = Files.createDirectories(target.resolve(RESULT)).resolve(page.name());
+        // the stamp holds the hash of the sources, and then the names of the compiled classes
+        List<String> stampLines = Files.exists(stamp) ? Files.readAllLines(stamp) : List.of("");
+        if (!stampLines.getFirst().equals(hash(stampLines.subList(1, stampLines.size())))) {
+            for (Path old : List.of(stamp, code, html)) {
+                Files.deleteIfExists(old);
+            }
+            if (!compiles) {
+                return;
+            }
+            List<String> lines =
+                    new ArrayList<>(new TreeSet<>(page.compilation().apply(compiler(), page.code())));
+            lines.addFirst(hash(lines));
+            Files.write(stamp, lines);
+        }
+        Files.writeString(html, page.html().with(code));
+    }
+
+    private PageCompiler compiler() throws IOException {
         Path classes = target.resolve("page/classes");
+        delete(classes);
         BrowserClasses.write(ClassFolder.own(System.getProperty("java.class.path")), classes);
-        PageCompiler compiler = new PageCompiler(classes, target.resolve("page"));
-        compiler.javaScript(SCRIPT);
-        return compiler.wasm(WASM);
+        return new PageCompiler(classes, target.resolve("page"));
     }
 
     /** A hash of the sources of the compiled code: class files differ with the options of the compiler. */
