@@ -45,7 +45,8 @@ class LaggingReplicaTest {
             Operations operations = moveUntilItWaits(session);
             assertThat(cluster.send(0, "DBSIZE")).as("the second slot stays").isEqualTo(new NodeReply.Int(60));
 
-            cluster.send(1, "ACL", "SETUSER", "default", "+@all");
+            // not SYNC: a replica whose PSYNC was just refused would fall back to it, and then never report an offset
+            cluster.send(1, "ACL", "SETUSER", "default", "+psync");
 
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
             assertThat(TestOperations.now(operations).state().unverifiedReasons())
