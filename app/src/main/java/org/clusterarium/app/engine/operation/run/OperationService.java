@@ -144,7 +144,7 @@ public final class OperationService implements SessionWork {
         });
     }
 
-    /** Releases the journal if no attempt can be prepared. Otherwise nobody could resume the operation once the cause is fixed. */
+    /** Releases the journal if no attempt can be prepared. The user can then resume the operation once the cause is fixed. */
     private OperationProgress launchOrRelease(OperationRun operation, Supplier<OperationRun.Attempt> preparation) {
         OperationRun.Attempt attempt;
         try {
