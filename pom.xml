@@ -68,7 +68,7 @@
     <!-- errors of Error Prone stop every build. Looking for warnings doubles the time of compiling, so only -Pnightly does -->
     <lint.args>-XepDisableAllWarnings</lint.args>
     <test.jvm.args>-Xmx1g</test.jvm.args>
-    <!-- most tests are over before the second compiler pays: without it they take 40 % less processor time. The larger sizes save full collections -->
+    <!-- most tests are over before the second compiler pays: without it those of model, node and simulator take 40 % less processor time. The larger sizes save full collections -->
     <test.compiler.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=200m</test.compiler.args>
     <testfx.version>4.0.18</testfx.version>
   </properties>
@@ -308,7 +308,7 @@
           <version>3.16.0</version>
           <configuration>
             <fork>true</fork>
-            <!-- javac begins with 8 MB, and would collect its whole heap each time that it grows -->
+            <!-- javac begins with a heap of 8 MB. A larger one saves a third of the time of its garbage collections -->
             <meminitial>1g</meminitial>
             <!-- javac is over before the second compiler pays: without it a build takes half the processor time -->
             <compilerArgs>
