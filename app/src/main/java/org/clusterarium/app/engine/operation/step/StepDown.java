@@ -36,8 +36,10 @@ final class StepDown {
         OptionalLong acknowledgedOffset = offset(info);
         if (NodeInfo.of(info).master()) {
             NodeCommand follow = ServerRole.follow(replica).getFirst();
-            List<NodeReply> replies = io.ask(
-                    master,
+            // one pipeline: between two of them, the master would acknowledge a write that REPLICAOF then drops
+            List<NodeReply> replies = io.askIn(
+                    0,
+                    io.context().addressOf(master),
                     List.of(
                             KILL,
                             StepIo.INFO,

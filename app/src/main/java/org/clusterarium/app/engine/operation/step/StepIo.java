@@ -116,7 +116,7 @@ public final class StepIo {
         return askAll(List.of(new Question(server, command))).getFirst();
     }
 
-    /** Sends commands to a node in this order, and returns their replies. */
+    /** Sends commands to a node in this order, and returns their replies. Other clients can run between them; {@link #askIn} sends them in one write. */
     List<NodeReply> ask(NodeId node, List<NodeCommand> commands) {
         return askAll(questions(node, commands));
     }

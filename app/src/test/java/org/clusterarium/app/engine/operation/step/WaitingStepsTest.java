@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.operation.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.BlockingQueue;
@@ -46,6 +47,7 @@ class WaitingStepsTest {
             + " 10.0.0.2:6379@16379 myself,master - 0 0 2 connected 100-16383\n";
 
     private final Clock clock = new Clock();
+    private final List<List<String>> pipelines = new ArrayList<>();
     private ClusterTopology topology = ClusterNodesParser.parse(NODES);
 
     private StepContext context(Function<NodeCommand, CompletionStage<NodeReply>> away, String other) {
@@ -55,7 +57,7 @@ class WaitingStepsTest {
     private StepContext context(PlanKind kind, Function<NodeCommand, CompletionStage<NodeReply>> away, String other) {
         return new StepContext(
                 new OperationContext(
-                        new TwoNodes(away, other),
+                        new TwoNodes(away, other, pipelines),
                         SecretSupplier.NONE,
                         (node, sink) -> {
                             throw new IllegalStateException("no data is asked for");
@@ -227,7 +229,35 @@ class WaitingStepsTest {
         assertThat(step.failure()).contains(Reason.of(PlanObstacle.LAST_COPY, OTHER));
     }
 
-    private record TwoNodes(Function<NodeCommand, CompletionStage<NodeReply>> away, String other)
+    /** A write between the last CLIENT KILL and REPLICAOF would be acknowledged, and never reach the replica. */
+    @Test
+    void aMasterOfRedis60StepsDownInOnePipeline() {
+        StepContext context = context(
+                command -> CompletableFuture.completedStage(
+                        command.words().equals("INFO")
+                                ? NodeReply.Text.of("role:slave\nmaster_link_status:up\nmaster_repl_offset:100")
+                                : new NodeReply.Array(
+                                        List.of(NodeReply.Text.of("10.0.0.2"), NodeReply.Text.of("6379")))),
+                "redis_version:6.0.16\nrole:master\nmaster_repl_offset:100");
+
+        start(
+                context,
+                new SentinelStep.FailOver(
+                        "shop",
+                        AWAY,
+                        OTHER,
+                        FailoverMode.ORDERLY,
+                        100,
+                        false,
+                        List.of(new NodeAddress("10.0.0.1", 26379, 0))));
+        clock.pass(1);
+
+        assertThat(pipelines).contains(List.of("CLIENT KILL", "INFO", "CLIENT PAUSE", "CLIENT KILL", "REPLICAOF"));
+    }
+
+    /** @param pipelines gets the names of the commands that are sent together */
+    private record TwoNodes(
+            Function<NodeCommand, CompletionStage<NodeReply>> away, String other, List<List<String>> pipelines)
             implements ClusterGateway {
         @Override
         public ConnectionMode mode() {
@@ -239,6 +269,12 @@ class WaitingStepsTest {
             return node.host().equals("10.0.0.1")
                     ? away.apply(command)
                     : CompletableFuture.completedStage(NodeReply.Text.of(other));
+        }
+
+        @Override
+        public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
+            pipelines.add(commands.stream().map(NodeCommand::words).toList());
+            return ClusterGateway.super.sendAll(node, commands);
         }
 
         @Override
