@@ -38,9 +38,14 @@ public record Recovery(
     /**
      * Returns the rollback plan if it covers everything that was begun.
      *
-     * @throws RefusedException while a node that may hold half-moved slots does not answer
+     * @throws RefusedException while a node that may hold half-moved slots does not answer, or while a failover has left no master
      */
     public Plan requireRollBack() {
+        for (Reason reason : left) {
+            if (reason.what() == PlanObstacle.STEPPED_DOWN) {
+                throw rollBackRefused(reason);
+            }
+        }
         List<Reason> doubts = left.stream()
                 .filter(reason -> reason.what() == PlanObstacle.MAY_BE_HALF_MOVED)
                 .toList();

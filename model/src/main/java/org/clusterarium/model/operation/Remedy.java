@@ -47,7 +47,6 @@ public enum Remedy {
                     MOVE_TOO_SLOW,
                     GIVES_NO_ANSWER,
                     UNREACHABLE,
-                    REPLICA_UNREACHABLE,
                     SILENT,
                     OWNER_DEAD,
                     MASTER_HANGS,

@@ -161,7 +161,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         private StepRevision failOver(PlanStep.Failover failover) {
             NodeId successor = currentId(failover.replica());
             if (isDead(successor) || isGone(successor)) {
-                return blocked(PlanObstacle.REPLICA_UNREACHABLE, successor);
+                return blocked(PlanObstacle.UNREACHABLE, successor);
             }
             Optional<NodeId> followed = then.node(successor).flatMap(ClusterNode::masterId);
             if (followed.isEmpty()) {

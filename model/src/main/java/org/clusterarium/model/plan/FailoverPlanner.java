@@ -111,7 +111,7 @@ public final class FailoverPlanner {
             throw new RefusedException(PlanObstacle.NOT_ITS_REPLICA, master.id(), id);
         }
         if (!isReachable(picture, replica)) {
-            throw new RefusedException(PlanObstacle.REPLICA_UNREACHABLE, id);
+            throw new RefusedException(PlanObstacle.UNREACHABLE, id);
         }
         if (!picture.isDown(master) && !picture.factsOf(id).masterLinkUp()) {
             throw new RefusedException(PlanObstacle.LINK_DOWN, id);

@@ -40,7 +40,6 @@ public enum PlanObstacle {
     NOT_FAILED_YET(
             "{0} does not answer, but the cluster has not marked it as failed yet. Wait for cluster-node-timeout"),
     NOT_ITS_REPLICA("Not a replica of {0}: {1}"),
-    REPLICA_UNREACHABLE("The replica is not reachable: {0}"),
     LINK_DOWN(
             "The replica is not connected to its master, so they cannot agree on a failover: {0}. Wait for the sync, or stop a master that has lost its keys"),
     NO_MAJORITY(
@@ -184,7 +183,7 @@ public enum PlanObstacle {
     NO_CLUSTER("These servers are not a cluster: they run without cluster-enabled"),
     FITS_NO_MORE("The plan no longer fits the cluster: {0}. Make a new plan"),
     MASTER_HANGS(
-            "Master {0} does not answer, so a failover would lose writes. Try again when the other nodes report it as failed. Outside a cluster, you can force a takeover (--takeover)"),
+            "Master {0} does not answer, so a failover would lose writes. Make a new plan when the other nodes have lost it. Outside a cluster, a new plan can also replace it without its help (--takeover)"),
     OLD_MASTER_LOCKED_OUT(
             "{0} could not log in to {1} after the failover, so it would copy nothing. Set its masterauth first"),
     NO_MEMBER_YET("Only members of the cluster can take slots. Try again in a minute: {0}"),
@@ -302,6 +301,8 @@ public enum PlanObstacle {
     SENTINEL_PASSWORD_UNQUOTED(
             "Sentinel {0} does not answer. The password has spaces, and most Sentinels write it into their file without quotation marks. Add them in the line sentinel auth-pass, then start it again"),
     NOT_CAUGHT_UP("replica {0} does not catch up with its master. Clients of the master had to wait for it"),
+    STEPPED_DOWN("{0} has stepped down, so no server takes writes. REPLICAOF NO ONE makes it the master again"),
+    SENTINEL_HANGS("Sentinel {0} does not answer. Restart it, or its failover can go on later and lose writes"),
     SENTINEL_REFUSES("Sentinel {0} refuses: {1}"),
     SENTINEL_FORGETFUL("Sentinel {0} has not found all replicas and other Sentinels again"),
     SENTINEL_PROMOTES(

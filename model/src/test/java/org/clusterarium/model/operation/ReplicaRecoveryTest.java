@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -144,6 +145,19 @@ class ReplicaRecoveryTest {
         assertThat(RecoveryAdvisor.advise(after(0, REMOVAL, BEFORE), views(BEFORE, 0, 1))
                         .left())
                 .isEmpty();
+    }
+
+    @Test
+    void aFailoverThatHasLeftNoMasterIsNotRolledBackInSilence() {
+        Plan failover = plan(PlanKind.FAILOVER, new PlanStep.Failover(id(3), id(0), FailoverMode.ORDERLY));
+        OperationState killed = after(0, failover, BEFORE).after(new OperationEvent.Begun(0));
+        List<NodeView> views = views(Clusters.change(BEFORE, id(0), node -> node.asReplicaOf(id(3))), 0, 3);
+
+        Recovery recovery = RecoveryAdvisor.advise(killed, views);
+
+        assertThat(recovery.left()).containsExactly(Reason.of(PlanObstacle.STEPPED_DOWN, id(0)));
+        assertThatThrownBy(() -> Rollbacks.reversed(recovery, views)).hasMessageContaining("REPLICAOF NO ONE");
+        assertThat(RecoveryAdvisor.advise(killed, views(BEFORE, 0, 3)).left()).isEmpty();
     }
 
     private static Plan plan(PlanKind kind, PlanStep... steps) {

@@ -251,7 +251,7 @@ class OutsideClusterTest {
 
         assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> FailoverPlanner.plan(silent, new FailoverRequest(MASTER, Optional.of(id(2)), false)))
-                .satisfies(refusal -> assertThat(refusal.reason().what()).isEqualTo(PlanObstacle.REPLICA_UNREACHABLE));
+                .satisfies(refusal -> assertThat(refusal.reason().what()).isEqualTo(PlanObstacle.UNREACHABLE));
     }
 
     @Test

@@ -103,6 +103,7 @@ final class RecoveryReport {
         boolean canFix = left.stream()
                 .map(Reason::what)
                 .anyMatch(what -> what != PlanObstacle.FORGOTTEN_ONLY
+                        && what != PlanObstacle.STEPPED_DOWN
                         && what != PlanObstacle.STILL_NO_FAILOVER
                         && what != PlanObstacle.STILL_PINNED);
         String forgotten = left.stream()

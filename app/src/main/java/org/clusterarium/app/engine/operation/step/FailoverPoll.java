@@ -59,7 +59,24 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
 
     /** Whether the replica or any Sentinel reports a new master. */
     boolean isPromoted() {
-        return isReplicaMaster() || reportedMasters().stream().anyMatch(address -> !isSame(address, master));
+        return isReplicaMaster() || isOtherMasterNamed();
+    }
+
+    /** Whether any Sentinel names another server than the old master. */
+    boolean isOtherMasterNamed() {
+        return reportedMasters().stream().anyMatch(address -> !isSame(address, master));
+    }
+
+    /** Whether both servers are masters, but no Sentinel names a new one. A replica that hung runs the promotion of a cancelled failover when it wakes. */
+    boolean hasStrayMaster() {
+        return isReplicaMaster() && masterInfo().filter(NodeInfo::master).isPresent() && !isOtherMasterNamed();
+    }
+
+    /** Whether the replica is one, and is connected to its master. */
+    boolean isReplicaLinked() {
+        return replicaInfo()
+                .filter(info -> !info.master() && info.masterLinkUp())
+                .isPresent();
     }
 
     /** Whether the old master follows the replica, or does not answer. */

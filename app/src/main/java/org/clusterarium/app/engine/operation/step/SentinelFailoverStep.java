@@ -13,7 +13,6 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Premises;
@@ -23,7 +22,6 @@ import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.ReplicaFitness;
 
 /**
  * {@link SentinelStep.FailOver}. SENTINEL FAILOVER of a live master loses writes, because it accepts them until it learns of the new master. So this step first
@@ -56,21 +54,17 @@ final class SentinelFailoverStep implements Step {
     /** Sentinels find a replica that has just restarted with their next INFO, which they send every ten seconds. */
     private static final long REPLICA_DISCOVERY_SECONDS = 12;
 
-    /** A proposed {@code down-after-milliseconds} leaves the user this long to try again. */
-    private static final long SECONDS_TO_ACT = 600;
-
-    private static final NodeCommand MASTERS = NodeCommand.of("SENTINEL", "MASTERS");
+    /** Sentinels can still agree that the master is down for about a second after its pause has ended. */
+    private static final Duration LATE_ELECTION = Duration.ofMillis(1_500);
 
     private final StepContext context;
     private final SentinelStep.FailOver step;
+    private final FailoverLeader leader;
 
     /** The master to replace. If the plan lets the Sentinels choose the replica, it is the master that they name now. */
     private NodeId master;
 
     private NodeAddress replica;
-
-    /** The Sentinel that accepted SENTINEL FAILOVER. */
-    private NodeAddress leader;
 
     /** The master's {@code rdb_changes_since_last_save} when the replica had all its writes; {@link Long#MAX_VALUE} while writes are not paused. */
     private long changesAtPause = Long.MAX_VALUE;
@@ -84,7 +78,7 @@ final class SentinelFailoverStep implements Step {
         this.context = context;
         this.step = step;
         master = step.master();
-        leader = step.sentinels().getFirst();
+        leader = new FailoverLeader(step);
         replica = context.addressOf(step.replica());
     }
 
@@ -97,8 +91,9 @@ final class SentinelFailoverStep implements Step {
     /** Runs the failover. Once the master is known, the user cannot stop this step, because the Sentinels would go on without this program. */
     @Override
     public void run(StepIo io) {
-        FailoverPoll first = findMaster(io);
-        requireOneName(io, first);
+        FailoverPoll found = findMaster(io);
+        requireOneName(io, found);
+        FailoverPoll first = awaitOneMaster(io, found);
         requireNoRestart(first);
         noteRestarts(io, first);
         if (first.isPromoted()
@@ -114,7 +109,7 @@ final class SentinelFailoverStep implements Step {
                 pause.close();
                 changesAtPause = Long.MAX_VALUE;
                 io.sleep(Duration.ofSeconds(1));
-                poll = requireUsable(poll(io, false));
+                poll = awaitOneMaster(io, poll(io, false));
             }
             FailoverPoll last = awaitPromotion(io, pause);
             if (last.masterInfo().isPresent()) {
@@ -125,7 +120,7 @@ final class SentinelFailoverStep implements Step {
             }
         }
         // wait until the leader has redirected the other replicas: it begins no other failover before that
-        while (isAnySentinelBusy(io) && io.elapsed().toSeconds() < TIMEOUT_SECONDS) {
+        while (leader.isAnySentinelBusy(io) && io.elapsed().toSeconds() < TIMEOUT_SECONDS) {
             io.sleepThroughStop(io.shortPause());
         }
     }
@@ -142,17 +137,34 @@ final class SentinelFailoverStep implements Step {
     }
 
     /**
+     * Returns a usable poll without a {@linkplain FailoverPoll#hasStrayMaster stray master}. The master has newer writes, so it must not follow that server.
+     * The Sentinels make it a replica again within about ten seconds.
+     */
+    private FailoverPoll awaitOneMaster(StepIo io, FailoverPoll first) {
+        FailoverPoll poll = first;
+        while (first.hasStrayMaster()
+                && poll.masterInfo().isPresent()
+                && !poll.isReplicaLinked()
+                && !poll.isOtherMasterNamed()) {
+            requireTimeLeft(io);
+            io.sleep(StepIo.POLL_INTERVAL, Optional.of(Reason.of(PlanObstacle.NO_LINK, step.replica(), master)));
+            poll = poll(io, false);
+        }
+        return requireUsable(poll);
+    }
+
+    /**
      * Makes the Sentinels begin. A living master must first hand over all its writes: by COORDINATED, in a pause, or by stepping down.
      *
      * @return false if the caller shall try again
      */
     private boolean startFailover(StepIo io, WritePause pause, FailoverPoll poll) {
         if (step.mode() != FailoverMode.ORDERLY || poll.masterInfo().isEmpty()) {
-            NodeReply reply = sendFailover(io);
+            NodeReply reply = leader.sendFailover(io);
             if (hasNoGoodReplica(reply)) {
-                requireRecentLink(io, poll);
+                leader.requireRecentLink(io, poll);
             }
-            requireAccepted(reply);
+            leader.requireAccepted(reply);
             return true;
         }
         InfoReply ofMaster = InfoReply.of(poll.replies().get(1));
@@ -163,14 +175,13 @@ final class SentinelFailoverStep implements Step {
             return true;
         }
         FailoverPoll paused = pauseUntilInSync(io, pause);
-        return paused.isReplicaMaster() || hasBegun(io, sendFailover(io));
+        return paused.isReplicaMaster() ? !paused.hasStrayMaster() : hasBegun(io, leader.sendFailover(io));
     }
 
     private boolean stepDownAndFailOver(StepIo io, FailoverPoll poll, InfoReply ofMaster) {
         if (io.elapsed().toSeconds() > REPLICA_DISCOVERY_SECONDS + CATCH_UP_SECONDS) {
             throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
-        } else if (!poll.isMasterDemoted()
-                && poll.replicaInfo().filter(NodeInfo::masterLinkUp).isEmpty()) {
+        } else if (!poll.isMasterDemoted() && !poll.isReplicaLinked()) {
             return false;
         }
         io.deferStop(true);
@@ -179,8 +190,8 @@ final class SentinelFailoverStep implements Step {
             if (!hasSteppedDown) {
                 return false;
             }
-            NodeReply reply = sendFailover(io);
-            if (reply instanceof NodeReply.Error && !isAccepted(reply)) {
+            NodeReply reply = leader.sendFailover(io);
+            if (reply instanceof NodeReply.Error && !FailoverLeader.isAccepted(reply)) {
                 StepDown.undo(io, master);
             }
             return hasBegun(io, reply);
@@ -194,7 +205,7 @@ final class SentinelFailoverStep implements Step {
         if (hasNoGoodReplica(reply) && io.elapsed().toSeconds() < REPLICA_DISCOVERY_SECONDS) {
             return false;
         }
-        requireAccepted(reply);
+        leader.requireAccepted(reply);
         return true;
     }
 
@@ -202,64 +213,17 @@ final class SentinelFailoverStep implements Step {
         return reply instanceof NodeReply.Error refused && refused.code().equals("NOGOODSLAVE");
     }
 
-    /** Throws if the Sentinels have accepted the failover of a dead master, and have then given it up. */
+    /** Throws if the Sentinels have accepted the failover, and have then given it up. A master that has stepped down takes writes again. */
     private void requireUnderWay(StepIo io, FailoverPoll poll) {
         // poll again, because the failover may have ended well since
-        if (!poll.isPromoted()
-                && poll.masterInfo().isEmpty()
-                && isIdle(masterFields(io.ask(leader, MASTERS)))
-                && !isAnySentinelBusy(io)
-                && !poll(io, true).isPromoted()) {
-            requireRecentLink(io, poll);
+        if (!poll.isPromoted() && leader.hasEnded(io) && !poll(io, true).isPromoted()) {
+            if (hasSteppedDown) {
+                StepDown.undo(io, master);
+            } else {
+                leader.requireRecentLink(io, poll);
+            }
             throw new RefusedException(PlanObstacle.FAILOVER_GIVEN_UP, leader.hostAndPort());
         }
-    }
-
-    /**
-     * Throws with the way out if the leader holds the replica's data to be too old. Valkey 9 does so after any late SENTINEL FAILOVER
-     * (findings/late-sentinel-failover-disqualifies-all-replicas.sh). The user decides, because the data may really be old.
-     */
-    private void requireRecentLink(StepIo io, FailoverPoll poll) {
-        Map<String, String> fields = masterFields(io.ask(leader, MASTERS));
-        long downAfterMillis = millis(fields, "down-after-milliseconds");
-        long linkDownSeconds = InfoReply.of(poll.replies().getFirst())
-                .number("master_link_down_since_seconds")
-                .orElse(0);
-        if (downAfterMillis > 0
-                && linkDownSeconds * 1_000
-                        > millis(fields, "s-down-time") + ReplicaFitness.LINK_DOWN_FACTOR * downAfterMillis) {
-            long neededMillis = (linkDownSeconds + SECONDS_TO_ACT) * 1_000 / ReplicaFitness.LINK_DOWN_FACTOR;
-            throw new RefusedException(
-                    PlanObstacle.LINK_TOO_OLD,
-                    leader.hostAndPort(),
-                    linkDownSeconds,
-                    "SENTINEL SET " + step.name() + " down-after-milliseconds " + neededMillis,
-                    Long.toString(downAfterMillis));
-        }
-    }
-
-    private static long millis(Map<String, String> fields, String name) {
-        String text = fields.getOrDefault(name, "");
-        return text.matches("[0-9]{1,15}") ? Long.parseLong(text) : 0;
-    }
-
-    private void requireAccepted(NodeReply reply) {
-        if (!isAccepted(reply)) {
-            throw new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.fromReply(reply));
-        }
-    }
-
-    /** Sends SENTINEL FAILOVER to one Sentinel after the other, until one accepts it. Returns the last reply. */
-    private NodeReply sendFailover(StepIo io) {
-        NodeReply reply = NodeReply.Unreachable.CLOSED;
-        for (NodeAddress sentinel : step.sentinels()) {
-            leader = sentinel;
-            reply = io.ask(sentinel, NodeCommand.of("SENTINEL", "FAILOVER", step.name()));
-            if (isAccepted(reply)) {
-                break;
-            }
-        }
-        return reply;
     }
 
     /** Tries SENTINEL FAILOVER COORDINATED. Returns false if the Sentinel does not support it, or if its user lacks the rights at the master. */
@@ -269,13 +233,7 @@ final class SentinelFailoverStep implements Step {
         if (!rights.denied().isEmpty()) {
             return false;
         }
-        NodeReply reply = io.ask(leader, NodeCommand.of("SENTINEL", "FAILOVER", step.name(), "COORDINATED"));
-        return isAccepted(reply);
-    }
-
-    private static boolean isAccepted(NodeReply reply) {
-        return reply.isOk()
-                || reply instanceof NodeReply.Error refused && refused.code().equals("INPROG");
+        return FailoverLeader.isAccepted(leader.sendCoordinatedFailover(io));
     }
 
     /**
@@ -292,7 +250,7 @@ final class SentinelFailoverStep implements Step {
                 return poll;
             } else if (!pause.isOpen()) {
                 pause.begin();
-            } else if (poll.isInSync()) {
+            } else if (poll.isReplicaLinked() && poll.isInSync()) {
                 // renew the pause, so that it cannot expire before the failover is done or aborted
                 boolean isPaused = pause.begin();
                 if (!isPaused) {
@@ -312,15 +270,17 @@ final class SentinelFailoverStep implements Step {
             io.sleepThroughStop(io.shortPause());
             FailoverPoll poll = poll(io, true);
             noteRestarts(io, poll);
-            requireUnderWay(io, poll);
             boolean areWritesWaiting = !poll.isPromoted()
                     && poll.masterInfo().isPresent()
                     && (pause.isOpen() || poll.isMasterFailingOver());
             if (areWritesWaiting) {
                 abortDeadline = abortDeadline.or(() -> Optional.of(io.deadline(Duration.ofSeconds(CATCH_UP_SECONDS))));
                 if (abortDeadline.orElseThrow().isOver()) {
-                    throw abort(io, pause);
+                    abort(io, pause);
+                    abortDeadline = Optional.empty();
                 }
+            } else {
+                requireUnderWay(io, poll);
             }
             if (poll.thirdMaster().isPresent()) {
                 replica = poll.thirdMaster().filter(any -> step.isOpen()).orElseThrow(() -> otherPromoted(poll));
@@ -340,18 +300,36 @@ final class SentinelFailoverStep implements Step {
     }
 
     /**
-     * Aborts the failover, and returns the failure of the step. Sentinels wait for a hanging replica until {@code failover-timeout}, three minutes by default
+     * Aborts the failover. Sentinels wait for a hanging replica until {@code failover-timeout}, three minutes by default
      * (findings/coordinated-failover-waits-for-a-dead-replica.sh). Only SENTINEL RESET ends that.
      * Without it the replica would be promoted when it wakes, and lack what clients wrote meanwhile.
+     *
+     * @throws RefusedException unless another Sentinel goes on with a failover; clients then wait for that one
      */
-    private RefusedException abort(StepIo io, WritePause pause) {
+    private void abort(StepIo io, WritePause pause) {
+        boolean isPaused = pause.isOpen();
+        if (isPaused) {
+            // each question to a hanging server takes seconds, in which the pause must not expire
+            pause.begin();
+        }
         io.ask(master, NodeCommand.of("FAILOVER", "ABORT"));
-        NodeReply reset = io.ask(leader, NodeCommand.of("SENTINEL", "RESET", step.name()));
-        if (!(reset instanceof NodeReply.Int)) {
-            return new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.fromReply(reset));
+        NodeReply reset = leader.reset(io);
+        if (reset instanceof NodeReply.Error) {
+            throw leader.refusal(reset);
+        } else if (leader.findNext(io, context.addressOf(master))) {
+            return;
         }
         pause.unpauseAfter(List.of());
-        return new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS);
+        io.sleepThroughStop(LATE_ELECTION);
+        if (!leader.findNext(io, context.addressOf(master))) {
+            throw reset.answered()
+                    ? new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS)
+                    : new RefusedException(PlanObstacle.SENTINEL_HANGS, leader.hostAndPort());
+        }
+        markUnverified(io, PlanObstacle.WRITES_NOT_PAUSED);
+        if (isPaused) {
+            pause.begin();
+        }
     }
 
     /** Doubts the result if one of the two servers has restarted. Throws if the old master would then copy a new master that has lost keys. */
@@ -446,23 +424,5 @@ final class SentinelFailoverStep implements Step {
         if (io.progress().verifications.isEmpty()) {
             io.progress().verifications = List.of(Verification.unverified(reason, master));
         }
-    }
-
-    private boolean isAnySentinelBusy(StepIo io) {
-        return io.askEach(step.sentinels(), MASTERS).stream()
-                .map(this::masterFields)
-                .anyMatch(fields -> !fields.isEmpty() && !isIdle(fields));
-    }
-
-    /** Whether a Sentinel has answered, and leads no failover. */
-    private static boolean isIdle(Map<String, String> fields) {
-        return !fields.isEmpty() && !fields.getOrDefault("flags", "").contains("failover_in_progress");
-    }
-
-    /** What a reply to SENTINEL MASTERS says of this master; empty if there is none. */
-    private Map<String, String> masterFields(NodeReply masters) {
-        return masters instanceof NodeReply.Array
-                ? SentinelReplyParser.masters(masters).getOrDefault(step.name(), Map.of())
-                : Map.of();
     }
 }

@@ -3,10 +3,7 @@ package org.clusterarium.app.engine.operation.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +11,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.operation.OperationContext;
-import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -46,8 +42,7 @@ class WaitingStepsTest {
     private static final String NODES = AWAY + " 10.0.0.1:6379@16379 master - 0 0 1 connected 0-99\n" + OTHER
             + " 10.0.0.2:6379@16379 myself,master - 0 0 2 connected 100-16383\n";
 
-    private final Clock clock = new Clock();
-    private final List<List<String>> pipelines = new ArrayList<>();
+    private final ManualTime clock = new ManualTime();
     private ClusterTopology topology = ClusterNodesParser.parse(NODES);
 
     private StepContext context(Function<NodeCommand, CompletionStage<NodeReply>> away, String other) {
@@ -57,7 +52,7 @@ class WaitingStepsTest {
     private StepContext context(PlanKind kind, Function<NodeCommand, CompletionStage<NodeReply>> away, String other) {
         return new StepContext(
                 new OperationContext(
-                        new TwoNodes(away, other, pipelines),
+                        new TwoNodes(away, other),
                         SecretSupplier.NONE,
                         (node, sink) -> {
                             throw new IllegalStateException("no data is asked for");
@@ -229,35 +224,7 @@ class WaitingStepsTest {
         assertThat(step.failure()).contains(Reason.of(PlanObstacle.LAST_COPY, OTHER));
     }
 
-    /** A write between the last CLIENT KILL and REPLICAOF would be acknowledged, and never reach the replica. */
-    @Test
-    void aMasterOfRedis60StepsDownInOnePipeline() {
-        StepContext context = context(
-                command -> CompletableFuture.completedStage(
-                        command.words().equals("INFO")
-                                ? NodeReply.Text.of("role:slave\nmaster_link_status:up\nmaster_repl_offset:100")
-                                : new NodeReply.Array(
-                                        List.of(NodeReply.Text.of("10.0.0.2"), NodeReply.Text.of("6379")))),
-                "redis_version:6.0.16\nrole:master\nmaster_repl_offset:100");
-
-        start(
-                context,
-                new SentinelStep.FailOver(
-                        "shop",
-                        AWAY,
-                        OTHER,
-                        FailoverMode.ORDERLY,
-                        100,
-                        false,
-                        List.of(new NodeAddress("10.0.0.1", 26379, 0))));
-        clock.pass(1);
-
-        assertThat(pipelines).contains(List.of("CLIENT KILL", "INFO", "CLIENT PAUSE", "CLIENT KILL", "REPLICAOF"));
-    }
-
-    /** @param pipelines gets the names of the commands that are sent together */
-    private record TwoNodes(
-            Function<NodeCommand, CompletionStage<NodeReply>> away, String other, List<List<String>> pipelines)
+    private record TwoNodes(Function<NodeCommand, CompletionStage<NodeReply>> away, String other)
             implements ClusterGateway {
         @Override
         public ConnectionMode mode() {
@@ -272,56 +239,8 @@ class WaitingStepsTest {
         }
 
         @Override
-        public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
-            pipelines.add(commands.stream().map(NodeCommand::words).toList());
-            return ClusterGateway.super.sendAll(node, commands);
-        }
-
-        @Override
         public void close() {
             // nothing is open
-        }
-    }
-
-    private static final class Clock implements StepTime {
-        private record Alarm(long nanos, Runnable task) implements Comparable<Alarm> {
-            @Override
-            public int compareTo(Alarm other) {
-                return Long.compare(nanos, other.nanos);
-            }
-        }
-
-        private final PriorityQueue<Alarm> alarms = new PriorityQueue<>();
-        private long now;
-
-        void pass(int seconds) {
-            long end = now + TimeUnit.SECONDS.toNanos(seconds);
-            while (!alarms.isEmpty() && alarms.element().nanos() <= end) {
-                now = alarms.element().nanos();
-                alarms.remove().task().run();
-            }
-            now = end;
-        }
-
-        @Override
-        public long nanoTime() {
-            return now;
-        }
-
-        @Override
-        public void after(long nanos, Runnable task) {
-            alarms.add(new Alarm(now + nanos, task));
-        }
-
-        @Override
-        public <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer, T otherwise) {
-            after(TimeUnit.MILLISECONDS.toNanos(millis), () -> answer.complete(otherwise));
-            return answer;
-        }
-
-        @Override
-        public Runnable next(BlockingQueue<Runnable> inbox) {
-            throw new IllegalStateException("no runner asks");
         }
     }
 }
