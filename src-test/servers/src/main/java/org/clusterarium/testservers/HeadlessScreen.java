@@ -3,6 +3,7 @@ package org.clusterarium.testservers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.MethodModel;
@@ -45,15 +46,23 @@ public final class HeadlessScreen implements LauncherSessionListener {
         }
     }
 
-    private static byte[] withoutCopying(byte[] window) {
+    private static byte[] withoutCopying(byte[] window) throws NoSuchMethodException {
+        ClassModel original = ClassFile.of().parse(window);
+        if (original.methods().stream().noneMatch(HeadlessScreen::copies)) {
+            throw new NoSuchMethodException(COPYING_METHOD);
+        }
         ClassTransform emptied = (type, part) -> {
-            if (part instanceof MethodModel method && method.methodName().equalsString(COPYING_METHOD)) {
+            if (part instanceof MethodModel method && copies(method)) {
                 type.withMethodBody(
                         method.methodName(), method.methodType(), method.flags().flagsMask(), CodeBuilder::return_);
             } else {
                 type.with(part);
             }
         };
-        return ClassFile.of().transformClass(ClassFile.of().parse(window), emptied);
+        return ClassFile.of().transformClass(original, emptied);
+    }
+
+    private static boolean copies(MethodModel method) {
+        return method.methodName().equalsString(COPYING_METHOD);
     }
 }

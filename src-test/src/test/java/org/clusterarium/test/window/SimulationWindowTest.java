@@ -58,7 +58,12 @@ class SimulationWindowTest {
             press(window, "forecast-watch");
             Deployment quick = simulation(window, Optional.of(copy));
             assertThat(quick.origin().orElseThrow().from()).isEqualTo(copy);
+            window.press("speed.explain");
+            assertThat(window.get(window.window().moment()::explains)).isTrue();
             window.press("speed.fastest");
+            assertThat(window.get(window.window().moment()::explains))
+                    .as("another speed ends the pauses")
+                    .isFalse();
             Await.until("a replica was promoted", 30, () -> isPromoted(quick));
 
             window.press("show.futures");

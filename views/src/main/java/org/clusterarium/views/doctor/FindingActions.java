@@ -154,6 +154,10 @@ final class FindingActions {
                         .findFirst()
                         .or(() -> addReplica(f.master()));
             case PlacementFinding.SlotsUneven _ -> openWizard(WizardKind.REBALANCE, Optional.empty());
+            case PlacementFinding.FewMasters _
+            when cluster.masters().stream()
+                    .anyMatch(master -> master.isUsable() && master.slots().isEmpty()) ->
+                openWizard(WizardKind.REBALANCE, Optional.empty());
             case PlacementFinding.OneHost _, PlacementFinding.FewMasters _ ->
                 openWizard(WizardKind.ADD_NODE, Optional.empty());
             case PlacementFinding.MajorityOnOneHost _ -> openWizard(WizardKind.FAILOVER, Optional.empty());

@@ -1,9 +1,11 @@
 package org.clusterarium.views.lesson;
 
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -11,6 +13,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 /** The experiments that have begun on the lab of a lesson. They count by identity, because two pages can have equal ones. */
 final class ExperimentRuns {
     private final Map<Experiment, ExperimentDriver> drivers = new IdentityHashMap<>();
+    private final Set<Experiment> failed = Collections.newSetFromMap(new IdentityHashMap<>());
     private long droppedEndMicros;
 
     Optional<ExperimentDriver> of(Experiment experiment) {
@@ -26,6 +29,7 @@ final class ExperimentRuns {
     }
 
     void put(Experiment experiment, ExperimentDriver driver) {
+        failed.remove(experiment);
         drivers.put(experiment, driver);
     }
 
@@ -51,9 +55,17 @@ final class ExperimentRuns {
                                         moment.timeMicros().get()));
     }
 
-    /** Forgets a run in all languages. Returns whether there was one. */
-    boolean remove(Experiment experiment) {
+    /** Whether the last run of an experiment has not failed. One that has failed would probably fail again, so a presentation goes past it. */
+    boolean isPossible(Experiment experiment) {
+        return !failed.contains(experiment);
+    }
+
+    /** Forgets a failed run in all languages. Returns whether there was one. */
+    boolean abandon(Experiment experiment) {
         ExperimentDriver driver = drivers.get(experiment);
+        if (driver != null) {
+            failed.add(experiment);
+        }
         return drivers.values().removeIf(other -> other.equals(driver));
     }
 
@@ -72,6 +84,7 @@ final class ExperimentRuns {
 
     void clear() {
         drivers.clear();
+        failed.clear();
         droppedEndMicros = 0;
     }
 }

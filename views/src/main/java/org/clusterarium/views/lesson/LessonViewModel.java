@@ -216,7 +216,6 @@ public final class LessonViewModel {
     }
 
     private void endLab() {
-
         awaitedLab = Optional.empty();
         attempt = Optional.empty();
         lab.ifPresent(own -> labs.getValue().ifPresent(port -> port.end(own)));
@@ -270,9 +269,9 @@ public final class LessonViewModel {
         changed();
     }
 
-    /** Whether the right answer may be shown: after the experiment, or on request where there is none. */
+    /** Whether the right answer may be shown: after the experiment, or on request where there is none or it has failed. */
     boolean isRevealed() {
-        Optional<Experiment> experiment = current().experiment();
+        Optional<Experiment> experiment = current().experiment().filter(runs::isPossible);
         return experiment.isPresent()
                 ? run(experiment.get()).filter(this::isOver).isPresent()
                 : votes.isRevealed(current().choices());
@@ -416,8 +415,8 @@ public final class LessonViewModel {
     }
 
     /**
-     * The next step of a presentation: the rest of a long page, its experiment, answer or check, then the next page, and after the last page the next lesson. It never skips an
-     * experiment: while one runs, or waits for its lab, it only scrolls and ends a pause.
+     * The next step of a presentation: the rest of a long page, its experiment, answer or check, then the next page, and after the last page the next lesson. It skips only a
+     * failed experiment: while one runs, or waits for its lab, it only scrolls and ends a pause.
      */
     public void goForward() {
         if (isRunning() && !moment.playing().get()) {
@@ -437,6 +436,7 @@ public final class LessonViewModel {
                 .flatMap(LessonCatalog::after);
         Runnable leavePage = () -> following.ifPresentOrElse(this::open, () -> turnPage(1));
         pendingExperiment()
+                .filter(runs::isPossible)
                 .ifPresentOrElse(
                         this::begin, isAsking() ? () -> reveal(current().choices()) : leavePage);
     }
@@ -449,7 +449,7 @@ public final class LessonViewModel {
 
     /** Abandons a failed experiment. Completed steps stay, and it can be started again. */
     private void giveUp(Experiment experiment, Throwable failure) {
-        if (runs.remove(experiment)) {
+        if (runs.abandon(experiment)) {
             showProblem(Failures.message(failure));
         }
     }

@@ -18,8 +18,12 @@ record LessonMenu(WindowViewModel window, Messages messages) {
     List<WindowAction> actions() {
         return window.labs().get().isEmpty()
                 ? List.of()
-                : Stream.concat(general(), LessonCatalog.IDS.stream().map(id -> action(id, "action.lesson")))
+                : Stream.concat(general(), LessonCatalog.IDS.stream().map(this::searchEntry))
                         .toList();
+    }
+
+    private WindowAction searchEntry(String id) {
+        return action(id, Chapter.CHALLENGES.ids().contains(id) ? "action.challenge" : "action.lesson");
     }
 
     /** The menu items, with a submenu for each chapter: a single list would be taller than a projector's screen. */

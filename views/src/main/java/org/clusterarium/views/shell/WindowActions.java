@@ -210,8 +210,7 @@ final class WindowActions {
                 () -> window.moment()
                         .advance(clock ->
                                 clock.runTo(window.moment().timeMicros().get() + MINUTE)));
-        registry.add(
-                "speed.fastest", "", needsSimulation, () -> window.moment().play(SimulationClock.AS_FAST_AS_POSSIBLE));
+        registry.add("speed.fastest", "", needsSimulation, () -> play(SimulationClock.AS_FAST_AS_POSSIBLE));
         registry.add(
                 "copySimulationText",
                 "",
@@ -243,6 +242,7 @@ final class WindowActions {
     }
 
     private void play(double speed) {
+        window.moment().stopExplaining();
         window.moment().play(speed);
     }
 

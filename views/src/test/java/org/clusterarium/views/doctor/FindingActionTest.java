@@ -130,6 +130,16 @@ class FindingActionTest {
     }
 
     @Test
+    void anEmptyMasterGetsSlotsIfTooFewMastersHaveAny() {
+        ClusterTopology drained = topology.with(topology.nodes().stream()
+                .map(node -> node.id().equals(master) ? node.asMaster(SlotSet.EMPTY) : node)
+                .toList());
+
+        assertThat(new FindingActions(drained, Optional.empty()).of(new PlacementFinding.FewMasters(2)))
+                .contains(new FindingAction.Wizard(WizardKind.REBALANCE, Optional.empty()));
+    }
+
+    @Test
     void aShardWithoutAnyLivingServerCanBeGivenUp() {
         NodeId master = new NodeId("a".repeat(40));
         ClusterTopology cluster = ClusterNodesParser.parse(

@@ -166,6 +166,26 @@ class LessonViewModelTest {
     }
 
     @Test
+    void aRemoteLeadsPastAnExperimentThatFails() {
+        // this lab has no terminal, so the command of the experiment fails
+        lesson.open(LessonCatalog.lesson("split-brain", Locale.ENGLISH));
+        moment.deployment().set(Optional.of(sample));
+        lesson.goForward();
+        lesson.goForward();
+        IntStream.range(0, 5).forEach(second -> {
+            sample.setNow(SampleDeployment.KILL + second * 1_000_000L);
+            lesson.pulse(1_000_000);
+        });
+        assertThat(lesson.problem().get()).contains("Commands can be typed");
+        assertThat(lesson.isRevealed()).isFalse();
+
+        lesson.goForward();
+        assertThat(lesson.isRevealed()).isTrue();
+        lesson.goForward();
+        assertThat(lesson.page().get()).isEqualTo(2);
+    }
+
+    @Test
     void anExperimentIsNotSkippedWhileItsLabStarts() {
         lesson.open(given());
 
