@@ -122,6 +122,16 @@ class BackupFilesTest {
     }
 
     @Test
+    void aFinishedBackupDeletesThePartialFileOfAKilledProcess() throws IOException {
+        Files.createFile(folder.resolve("redis-node-127.0.0.1-7000-" + FORMER + ".rdb.part"));
+
+        save(HEIR, 7001);
+        new BackupFiles(folder).save(CLUSTER);
+
+        assertThat(names()).containsExactly("nodes.json", "redis-node-127.0.0.1-7001-" + HEIR + ".rdb");
+    }
+
+    @Test
     void oneFileIsACompleteBackupOnlyOutsideAClusterOrUnderAnotherName() throws IOException {
         save(FORMER, 7000);
         assertThatThrownBy(() -> new BackupFiles(folder).shards())
