@@ -24,7 +24,6 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.plan.UndoPlanner;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -388,7 +387,7 @@ public final class RecoveryAdvisor {
         }
         adviseRemoval(step, wasBegun);
         if (wasBegun) {
-            steppedDown(step.step()).ifPresent(master -> left.add(Reason.of(PlanObstacle.STEPPED_DOWN, master)));
+            InterruptedFailover.of(step.step(), now).ifPresent(failover -> adviseFailover(step.step(), failover));
         }
         if (wasBegun && step.step() instanceof PlanStep.MoveKeys move) {
             left.add(Reason.of(PlanObstacle.KEYS_LEFT, move.slots(), move.source()));
@@ -396,14 +395,13 @@ public final class RecoveryAdvisor {
         add(step, wasBegun ? StepAdvice.Verdict.TO_COMPLETE : StepAdvice.Verdict.TO_DO, step.step());
     }
 
-    /** The master of a failover, if it and its replica follow each other. A master before Redis 6.2 steps down before its replica is promoted. */
-    private Optional<NodeId> steppedDown(PlanStep step) {
-        Optional<NodeId> master = switch (step) {
-            case PlanStep.Failover failover -> Optional.of(failover.master());
-            case SentinelStep.FailOver failover -> Optional.of(failover.master());
-            default -> Optional.empty();
-        };
-        return master.filter(old -> now.replicasOf(old).stream().anyMatch(replica -> now.follows(old, replica.id())));
+    private void adviseFailover(PlanStep step, InterruptedFailover failover) {
+        failover.warning().ifPresent(left::add);
+        if (failover.hasSwappedRoles()) {
+            done.add(step);
+        } else if (failover.hasChangedRoles()) {
+            stranded.add(step);
+        }
     }
 
     private void adviseRemoval(OperationStep step, boolean wasBegun) {

@@ -18,8 +18,11 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReplicatePlanner;
+import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
@@ -149,15 +152,38 @@ class ReplicaRecoveryTest {
 
     @Test
     void aFailoverThatHasLeftNoMasterIsNotRolledBackInSilence() {
-        Plan failover = plan(PlanKind.FAILOVER, new PlanStep.Failover(id(3), id(0), FailoverMode.ORDERLY));
-        OperationState killed = after(0, failover, BEFORE).after(new OperationEvent.Begun(0));
-        List<NodeView> views = views(Clusters.change(BEFORE, id(0), node -> node.asReplicaOf(id(3))), 0, 3);
-
-        Recovery recovery = RecoveryAdvisor.advise(killed, views);
+        Recovery recovery = killedDuring(new PlanStep.Failover(id(3), id(0), FailoverMode.ORDERLY), true, false);
 
         assertThat(recovery.left()).containsExactly(Reason.of(PlanObstacle.STEPPED_DOWN, id(0)));
-        assertThatThrownBy(() -> Rollbacks.reversed(recovery, views)).hasMessageContaining("REPLICAOF NO ONE");
-        assertThat(RecoveryAdvisor.advise(killed, views(BEFORE, 0, 3)).left()).isEmpty();
+        assertThatThrownBy(recovery::requireRollBack).hasMessageContaining("REPLICAOF NO ONE");
+    }
+
+    @Test
+    void theSentinelsGoOnWithTheFailoverOfAKilledProgram() {
+        PlanStep failover =
+                new SentinelStep.FailOver("shop", id(3), id(0), FailoverMode.ORDERLY, 100, false, List.of());
+
+        assertThat(killedDuring(failover, false, false).left()).isEmpty();
+
+        Recovery twoMasters = killedDuring(failover, false, true);
+        assertThat(twoMasters.left()).containsExactly(Reason.of(PlanObstacle.WRITES_NOT_PAUSED, id(0)));
+        assertThat(twoMasters.irreversible()).containsExactly(failover);
+
+        assertThat(killedDuring(failover, true, true).rollBack().steps())
+                .contains(new SentinelStep.FailOver("shop", id(0), id(3), FailoverMode.ORDERLY, 100, false, List.of()));
+    }
+
+    /** The recovery of a failover from server 0 to its replica 3, outside a cluster. */
+    private static Recovery killedDuring(PlanStep failover, boolean isDemoted, boolean isPromoted) {
+        ClusterNode master = BEFORE.node(id(0)).orElseThrow();
+        ClusterNode replica = BEFORE.node(id(3)).orElseThrow();
+        ClusterTopology before = new ClusterTopology(Shape.REPLICATION, List.of(master, replica));
+        ClusterTopology now = before.with(List.of(
+                isDemoted ? master.asReplicaOf(id(3)) : master,
+                isPromoted ? replica.asMaster(SlotSet.EMPTY) : replica));
+        return RecoveryAdvisor.advise(
+                after(0, plan(PlanKind.FAILOVER, failover), before).after(new OperationEvent.Begun(0)),
+                views(now, 0, 3));
     }
 
     private static Plan plan(PlanKind kind, PlanStep... steps) {

@@ -104,6 +104,7 @@ final class RecoveryReport {
                 .map(Reason::what)
                 .anyMatch(what -> what != PlanObstacle.FORGOTTEN_ONLY
                         && what != PlanObstacle.STEPPED_DOWN
+                        && what != PlanObstacle.WRITES_NOT_PAUSED
                         && what != PlanObstacle.STILL_NO_FAILOVER
                         && what != PlanObstacle.STILL_PINNED);
         String forgotten = left.stream()

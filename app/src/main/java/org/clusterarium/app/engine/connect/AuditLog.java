@@ -190,6 +190,9 @@ public final class AuditLog implements ExchangeListener {
 
     private synchronized void write(Map<String, Object> line) {
         Path file = file(String.valueOf(line.get("time")));
+        // closing a connection interrupts the thread that records its lost replies, and a channel would refuse that
+        // thread
+        boolean wasInterrupted = Thread.interrupted();
         try {
             OwnerOnly.write(channel(file), json(line));
         } catch (IOException e) {
@@ -199,6 +202,10 @@ public final class AuditLog implements ExchangeListener {
                     new RefusedException(PlanObstacle.NO_AUDIT, file.toString(), String.valueOf(e.getMessage()));
             refused.initCause(e);
             throw refused;
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -36,6 +36,24 @@ class AuditLogTest {
     private static final Clock NOON = Clock.fixed(Instant.parse("2026-11-21T12:00:00Z"), ZoneOffset.UTC);
 
     @Test
+    void anInterruptedThreadStillWritesItsLine(@TempDir Path folder) {
+        ConnectionSettings settings = ConnectionSettings.to("shop", List.of(NodeAddress.of("127.0.0.1", 7000)));
+        AuditLog audit = new AuditLog(folder, settings, "ann", NOON);
+        boolean staysInterrupted;
+
+        Thread.currentThread().interrupt();
+        try {
+            audit.beforeOperating();
+        } finally {
+            staysInterrupted = Thread.interrupted();
+            audit.closed();
+        }
+
+        assertThat(staysInterrupted).isTrue();
+        assertThat(audit.file()).content().contains("OPERATE");
+    }
+
+    @Test
     void everyChangeIsWrittenDownWithItsOutcomeAndWithoutSecrets(@TempDir Path folder) throws IOException {
         try (RedisProcess server = RedisProcess.start()) {
             ConnectionSettings settings =

@@ -431,7 +431,7 @@ public final class OperationRun implements AutoCloseable {
      */
     public List<Reason> abandon(List<NodeView> views) throws IOException {
         List<Reason> left = new ArrayList<>(stillRunning);
-        left.addAll(unfinished(MergedView.of(views)).removeCopies());
+        left.addAll(unfinished(MergedView.of(views)).removeCopies(views));
         cancel();
         return left;
     }

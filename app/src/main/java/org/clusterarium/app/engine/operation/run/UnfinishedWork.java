@@ -36,6 +36,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -123,6 +124,9 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         restarts.requireNoOldCopies(state, now);
         List<Reason> doubts = new ArrayList<>(restarts.doubts(state, now, true).keySet());
         doubts.addAll(state.lastingDoubts());
+        recovery.left().stream()
+                .filter(why -> why.what() == PlanObstacle.WRITES_NOT_PAUSED)
+                .forEach(doubts::add);
         state.losses().forEach(loss -> doubts.add(Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
         recovery.steps().stream()
                 .filter(advice -> advice.step().move().isPresent())
@@ -188,10 +192,11 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
      * Deletes copies of keys whose slots the source has not handed over, and closes the slots. A later repair would take the copies for migrating keys, and bring
      * back what clients have deleted meanwhile.
      *
+     * @param before the nodes' views before the removal
      * @return what could not be cleaned up
      * @throws RefusedException if there are copies, and the mode does not permit it
      */
-    List<Reason> removeCopies() {
+    List<Reason> removeCopies(List<NodeView> before) {
         Map<NodeId, SlotSet> copies = copies();
         if (!copies.isEmpty() && gateway.mode() == ConnectionMode.OBSERVE) {
             throw new RefusedException(PlanObstacle.ONLY_OBSERVES);
@@ -208,8 +213,9 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                 staying.add(Reason.of(PlanObstacle.COPIES_STAY, open.toString(), target, refused.reason()));
             }
         });
-        // ask for fresh views: removing the copies has also closed their slots
-        return Stream.concat(RecoveryAdvisor.advise(state, views()).left().stream(), staying.stream())
+        // removing the copies has also closed their slots. Servers outside a cluster have no views to ask for
+        List<NodeView> after = now.has(Capability.BUS) ? views() : before;
+        return Stream.concat(RecoveryAdvisor.advise(state, after).left().stream(), staying.stream())
                 .toList();
     }
 

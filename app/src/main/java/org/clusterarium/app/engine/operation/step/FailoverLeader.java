@@ -64,6 +64,16 @@ final class FailoverLeader {
         return new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.fromReply(reply));
     }
 
+    void requireAnswer(StepIo io) {
+        if (!ask(io, MASTERS).answered()) {
+            throw silence();
+        }
+    }
+
+    RefusedException silence() {
+        return new RefusedException(PlanObstacle.SENTINEL_HANGS, leader.hostAndPort());
+    }
+
     /** Sends SENTINEL RESET, which ends the leader's failover. A leader that hangs is not waited for. */
     NodeReply reset(StepIo io) {
         return ask(io, NodeCommand.of("SENTINEL", "RESET", step.name()));

@@ -71,6 +71,9 @@ final class SentinelFailoverStep implements Step {
 
     private boolean hasSteppedDown;
 
+    /** Whether the old master was seen to follow the new one before its pause ran out. */
+    private boolean wasDemotedInTime;
+
     /** The {@code run_id} with which each of the two servers has first answered. */
     private final Map<NodeAddress, String> runIds = new HashMap<>();
 
@@ -114,6 +117,10 @@ final class SentinelFailoverStep implements Step {
             FailoverPoll last = awaitPromotion(io, pause);
             if (last.masterInfo().isPresent()) {
                 pause.unpauseAfter(DISCONNECT);
+            }
+            if (step.mode() == FailoverMode.ORDERLY && first.masterInfo().isPresent() && !wasDemotedInTime) {
+                // a master that hangs takes writes when it wakes, until the Sentinels demote it
+                markUnverified(io, PlanObstacle.WRITES_NOT_PAUSED);
             }
             if (hasSteppedDown) {
                 io.ask(master, ServerRole.CONFIG_REWRITE);
@@ -266,10 +273,13 @@ final class SentinelFailoverStep implements Step {
     /** Polls until the replica is the master for all Sentinels. The old master gets REPLICAOF at once, so that later writes are refused instead of lost. */
     private FailoverPoll awaitPromotion(StepIo io, WritePause pause) {
         Optional<Deadline> abortDeadline = Optional.empty();
+        int silentPolls = 0;
         while (true) {
             io.sleepThroughStop(io.shortPause());
             FailoverPoll poll = poll(io, true);
             noteRestarts(io, poll);
+            silentPolls = poll.masterInfo().isPresent() ? 0 : silentPolls + 1;
+            wasDemotedInTime |= silentPolls == 0 && poll.isMasterDemoted() && !pause.hasRunOut();
             boolean areWritesWaiting = !poll.isPromoted()
                     && poll.masterInfo().isPresent()
                     && (pause.isOpen() || poll.isMasterFailingOver());
@@ -291,9 +301,14 @@ final class SentinelFailoverStep implements Step {
                 }
                 if (!poll.isMasterDemoted()) {
                     io.ask(master, ServerRole.follow(replica));
-                } else if (poll.allNameReplica()) {
+                } else if (poll.allNameReplica() && silentPolls != 1) {
+                    // one lost reply proves nothing, because a Sentinel closes the connections of a server that it
+                    // demotes
                     return poll;
                 }
+            }
+            if (!poll.isPromoted() && io.elapsed().toSeconds() >= TIMEOUT_SECONDS) {
+                leader.requireAnswer(io);
             }
             requireTimeLeft(io);
         }
@@ -324,7 +339,7 @@ final class SentinelFailoverStep implements Step {
         if (!leader.findNext(io, context.addressOf(master))) {
             throw reset.answered()
                     ? new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS)
-                    : new RefusedException(PlanObstacle.SENTINEL_HANGS, leader.hostAndPort());
+                    : leader.silence();
         }
         markUnverified(io, PlanObstacle.WRITES_NOT_PAUSED);
         if (isPaused) {

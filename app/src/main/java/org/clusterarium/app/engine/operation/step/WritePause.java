@@ -49,6 +49,11 @@ final class WritePause implements AutoCloseable {
         return length.minus(elapsed());
     }
 
+    /** Whether the server may have ended an open pause by itself. */
+    boolean hasRunOut() {
+        return isOpen && !remaining().isPositive();
+    }
+
     /** Sends commands to the master and then CLIENT UNPAUSE. That also ends a pause that a Sentinel has begun. */
     void unpauseAfter(List<NodeCommand> commands) {
         isOpen = false;

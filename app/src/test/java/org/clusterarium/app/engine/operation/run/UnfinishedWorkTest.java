@@ -44,7 +44,7 @@ class UnfinishedWorkTest {
     void aCopyIsDeletedWhileTheSourceShowsThatItKeptTheSlot() {
         OperationState state = copyKey();
 
-        new UnfinishedWork(gateway, state, now()).removeCopies();
+        new UnfinishedWork(gateway, state, now()).removeCopies(List.of());
 
         assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(0));
     }
@@ -56,7 +56,7 @@ class UnfinishedWorkTest {
         cluster.send(0, "CLUSTER", "SETSLOT", "0", "MIGRATING", id(1).value());
         cluster.server(0).kill();
 
-        new UnfinishedWork(gateway, state, now()).removeCopies();
+        new UnfinishedWork(gateway, state, now()).removeCopies(List.of());
 
         assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
     }
@@ -69,7 +69,7 @@ class UnfinishedWorkTest {
         cluster.server(0).startAgain();
         UnfinishedWork work = new UnfinishedWork(gateway, state, now());
 
-        work.removeCopies();
+        work.removeCopies(List.of());
 
         assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
         assertThat(work.resumeOptions(RunnerOptions.DEFAULT).move().ownCopies()).isFalse();
@@ -80,7 +80,7 @@ class UnfinishedWorkTest {
         OperationState state = copyKey().after(new OperationEvent.Identified(id(0), "earlier", Optional.empty()));
         cluster.send(0, "ACL", "SETUSER", "default", "-info");
 
-        new UnfinishedWork(gateway, state, now()).removeCopies();
+        new UnfinishedWork(gateway, state, now()).removeCopies(List.of());
 
         assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
     }
@@ -91,7 +91,7 @@ class UnfinishedWorkTest {
         cluster.server(0).kill();
         cluster.server(0).startAgainWith("--appendonly", "yes");
 
-        new UnfinishedWork(gateway, state, now()).removeCopies();
+        new UnfinishedWork(gateway, state, now()).removeCopies(List.of());
 
         assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
     }

@@ -152,6 +152,38 @@ class SentinelFailoverStepTest {
                 .containsExactly(Verification.unverified(PlanObstacle.WRITES_NOT_PAUSED, MASTER));
     }
 
+    @Test
+    void aFailoverIsNotVerifiedIfTheOldMasterHangsBeforeItFollows() {
+        RunningStep step = start();
+        time.pass(1);
+
+        master.isSilent = true;
+        promote();
+        time.pass(1);
+
+        assertThat(step.isComplete()).isTrue();
+        assertThat(step.progress().verifications)
+                .containsExactly(Verification.unverified(PlanObstacle.WRITES_NOT_PAUSED, MASTER));
+    }
+
+    @Test
+    void aFailoverIsNotVerifiedIfThePauseRanOutBeforeTheOldMasterFollowed() {
+        RunningStep step = start();
+        time.pass(1);
+
+        // the program cannot see the new master, and so leaves the old one to the Sentinels
+        replica.isSilent = true;
+        promote();
+        time.pass(20);
+        master.follows = REPLICA_HOST;
+        replica.isSilent = false;
+        time.pass(1);
+
+        assertThat(step.isComplete()).isTrue();
+        assertThat(step.progress().verifications)
+                .containsExactly(Verification.unverified(PlanObstacle.WRITES_NOT_PAUSED, MASTER));
+    }
+
     private void promote() {
         replica.follows = "";
         for (Sentinel sentinel : List.of(first, second)) {
@@ -191,12 +223,16 @@ class SentinelFailoverStepTest {
 
         private long offset = 100;
         private boolean isPaused;
+        private boolean isSilent;
 
         Server(String follows) {
             this.follows = follows;
         }
 
         NodeReply reply(NodeCommand command) {
+            if (isSilent) {
+                return NodeReply.Unreachable.CLOSED;
+            }
             switch (command.words()) {
                 case "INFO" -> {
                     String role = follows.isEmpty()
