@@ -38,6 +38,8 @@ public sealed interface FindingAction {
         public static final Wizard ADD_SENTINEL =
                 new Wizard(WizardKind.ADD_NODE, Optional.empty(), "action.addSentinel");
 
+        public static final Wizard ADD_MASTER = new Wizard(WizardKind.ADD_NODE, Optional.empty(), "action.addMaster");
+
         /** Creates the action without a second button. */
         public Wizard(WizardKind kind, Optional<NodeId> node, String key) {
             this(kind, node, key, Optional.empty());

@@ -158,8 +158,8 @@ final class FindingActions {
             when cluster.masters().stream()
                     .anyMatch(master -> master.isUsable() && master.slots().isEmpty()) ->
                 openWizard(WizardKind.REBALANCE, Optional.empty());
-            case PlacementFinding.OneHost _, PlacementFinding.FewMasters _ ->
-                openWizard(WizardKind.ADD_NODE, Optional.empty());
+            case PlacementFinding.FewMasters _ -> Optional.of(FindingAction.Wizard.ADD_MASTER);
+            case PlacementFinding.OneHost _ -> openWizard(WizardKind.ADD_NODE, Optional.empty());
             case PlacementFinding.MajorityOnOneHost _ -> openWizard(WizardKind.FAILOVER, Optional.empty());
             case PlacementFinding.ReplicasOnHostOfMaster f -> moveReplicaOf(f.master());
             case PlacementFinding.ReplicaOfNoMaster _,

@@ -62,6 +62,7 @@ final class FindingButtons {
     private void perform(FindingAction action) {
         switch (action) {
             case FindingAction.Wizard it when it.equals(FindingAction.Wizard.ADD_SENTINEL) -> wizards.addSentinel();
+            case FindingAction.Wizard it when it.equals(FindingAction.Wizard.ADD_MASTER) -> wizards.addMaster();
             case FindingAction.Wizard it -> wizards.open(it.kind(), it.node(), Optional.empty());
             case FindingAction.Page it -> window.navigation().show(it.id(), it.rows());
             case FindingAction.Staged it -> plans.plan(it.planner());

@@ -137,6 +137,11 @@ final class WizardDialogs extends StackPane {
         open(WizardCatalog.newSentinel(language));
     }
 
+    /** Opens the wizard that adds a node, with the role of a master chosen. */
+    void addMaster() {
+        open(WizardCatalog.newMaster(language));
+    }
+
     /** Opens the wizard that rebalances the masters by a measure. */
     void rebalance(Measure by) {
         open(new RebalanceViewModel(Optional.of(by), language));

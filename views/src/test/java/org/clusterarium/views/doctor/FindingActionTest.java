@@ -126,7 +126,7 @@ class FindingActionTest {
                                 .of(finding)
                                 .orElseThrow()
                                 .key())))
-                .containsExactly("Remove this node…", "Promote a replica…", "Add a node…");
+                .containsExactly("Remove this node…", "Promote a replica…", "Add a master…");
     }
 
     @Test

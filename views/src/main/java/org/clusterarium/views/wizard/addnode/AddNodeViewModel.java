@@ -76,6 +76,16 @@ public final class AddNodeViewModel extends WizardRequest {
      * @param wantedHost the lab host that the user preselected, or {@link #NEW_HOST}
      */
     public AddNodeViewModel(Optional<NodeId> wantedMaster, Optional<String> wantedHost, Locale language) {
+        this(wantedMaster.map(any -> Role.REPLICA_OF_CHOSEN), wantedMaster, wantedHost, language);
+    }
+
+    /** Creates the wizard with the role of a master chosen, whichever role the user chose last time. */
+    public static AddNodeViewModel ofMaster(Locale language) {
+        return new AddNodeViewModel(Optional.of(Role.MASTER), Optional.empty(), Optional.empty(), language);
+    }
+
+    private AddNodeViewModel(
+            Optional<Role> wantedRole, Optional<NodeId> wantedMaster, Optional<String> wantedHost, Locale language) {
         super("add-node", 2, Messages.of(AddNodeViewModel.class, "AddNode", language));
         addresses = new AddressInputParser(language);
         this.wantedHost = wantedHost;
@@ -83,7 +93,7 @@ public final class AddNodeViewModel extends WizardRequest {
         master = new NodeChoice(wantedMaster);
         watch(this::forgetNode, address, source, host, kind);
         watch(role, rebalance, master.value());
-        wantedMaster.ifPresentOrElse(any -> role.set(Role.REPLICA_OF_CHOSEN), () -> remember(role, Role::valueOf));
+        wantedRole.ifPresentOrElse(role::set, () -> remember(role, Role::valueOf));
         kind.subscribe((before, after) -> lab.ifPresent(this::offer));
     }
 

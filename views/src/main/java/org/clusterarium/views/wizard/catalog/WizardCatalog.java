@@ -53,6 +53,11 @@ public final class WizardCatalog {
         return new CreateViewModel(servers, language);
     }
 
+    /** Creates the request of the wizard that adds a node, with the role of a master chosen. */
+    public static WizardRequest newMaster(Locale language) {
+        return AddNodeViewModel.ofMaster(language);
+    }
+
     /** Creates the request of the wizard that adds a node, with a Sentinel chosen. */
     public static WizardRequest newSentinel(Locale language) {
         AddNodeViewModel request = new AddNodeViewModel(Optional.empty(), Optional.empty(), language);

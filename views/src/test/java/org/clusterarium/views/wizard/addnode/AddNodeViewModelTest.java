@@ -65,6 +65,13 @@ class AddNodeViewModelTest {
         assertThat(request.hostLabel(request.host().get())).isEqualTo("A new host (host04)");
     }
 
+    @Test
+    void aClusterWithTooFewMastersIsOfferedAMaster() {
+        AddNodeViewModel request = bench.open((AddNodeViewModel) WizardCatalog.newMaster(Locale.ENGLISH));
+
+        assertThat(request.role().get()).isEqualTo(AddNodeViewModel.Role.MASTER);
+    }
+
     private AddNodeViewModel openAt(String host) {
         return bench.open((AddNodeViewModel)
                 WizardCatalog.request(WizardKind.ADD_NODE, Optional.empty(), Optional.of(host), Locale.ENGLISH));
