@@ -38,11 +38,11 @@ public record Recovery(
     /**
      * Returns the rollback plan if it covers everything that was begun.
      *
-     * @throws RefusedException while a node that may hold half-moved slots does not answer, or while a failover has left no master
+     * @throws RefusedException while a node that may hold half-moved slots does not answer, or while a failover has left no master or two
      */
     public Plan requireRollBack() {
         for (Reason reason : left) {
-            if (reason.what() == PlanObstacle.STEPPED_DOWN) {
+            if (reason.what() == PlanObstacle.STEPPED_DOWN || reason.what() == PlanObstacle.TWO_MASTERS) {
                 throw rollBackRefused(reason);
             }
         }

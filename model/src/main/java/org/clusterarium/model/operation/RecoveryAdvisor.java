@@ -1,7 +1,6 @@
 package org.clusterarium.model.operation;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
@@ -28,6 +26,7 @@ import org.clusterarium.model.plan.UndoPlanner;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -45,23 +44,11 @@ public final class RecoveryAdvisor {
     private final ClusterTopology now;
 
     private final Map<NodeId, ClusterTopology> views = new TreeMap<>();
-    private final List<StepAdvice> advice = new ArrayList<>();
-
-    /** Steps that clean up half-done work before a rollback begins. */
-    private final List<PlanStep> toComplete = new ArrayList<>();
-
-    private final List<PlanStep> done = new ArrayList<>();
-
-    /** What the interruption has left half done in the cluster. */
-    private final List<Reason> left = new ArrayList<>();
-
-    /** Steps that failures have made final, such as completed moves whose target shard has no live node. */
-    private final List<PlanStep> stranded = new ArrayList<>();
-
-    private SlotSet movedByLaterSteps = SlotSet.EMPTY;
+    private final RecoveryDraft draft;
 
     private RecoveryAdvisor(OperationState state, List<NodeView> views) {
         this.state = state;
+        this.draft = new RecoveryDraft(state);
         this.operation = state.operation();
         views.forEach(view -> this.views.put(view.observer(), view.topology()));
         ClusterTopology seen = mergeSuspectingSilent(views);
@@ -95,38 +82,50 @@ public final class RecoveryAdvisor {
         return new RecoveryAdvisor(state, views).advise();
     }
 
+    /** The addresses of servers that the advice needs, but that {@code now} lacks. After an interrupted failover without Sentinels, no server may list the other. */
+    public static List<NodeAddress> unlistedServers(OperationState state, ClusterTopology now) {
+        return state.operation().steps().stream()
+                .flatMap(step -> InterruptedFailover.of(step, state, now).stream())
+                .flatMap(failover -> failover.unwatchedServers().stream())
+                .filter(server -> now.node(server).isEmpty())
+                .flatMap(server -> state.operation().before().node(server).stream())
+                .map(ClusterNode::address)
+                .toList();
+    }
+
     private Recovery advise() {
+        MoveAdvisor moves = new MoveAdvisor(state, now, draft);
         // last step first: a slot's current owner reflects only its last move
         for (int number = operation.steps().size() - 1; number >= 0; number--) {
             OperationStep step = operation.steps().get(number);
             if (step.move().isPresent()) {
-                adviseMove(step, step.move().orElseThrow());
+                moves.advise(step, step.move().orElseThrow());
             } else {
                 adviseOther(step);
             }
         }
-        List.of(advice, toComplete, done, left, stranded).forEach(Collections::reverse);
+        draft.reverse();
         // undoing a rollback must not set its block again for good
-        done.removeIf(
+        draft.done.removeIf(
                 step -> FailoverBlock.isLift(step, operation.plan()) || RolePin.isRelease(step, operation.plan()));
-        UndoPlanner.Undo undo = UndoPlanner.undo(operation.plan(), operation.before(), done);
-        RollbackSteps back = new RollbackSteps(undo.plan(), toComplete, knownMembers(), now);
+        UndoPlanner.Undo undo = UndoPlanner.undo(operation.plan(), operation.before(), draft.done);
+        RollbackSteps back = new RollbackSteps(undo.plan(), draft.toComplete, knownMembers(), now);
         for (NodeId replica : FailoverBlock.remaining(state, now)) {
-            left.add(FailoverBlock.warning(replica));
+            draft.left.add(FailoverBlock.warning(replica));
             back.liftBlock(replica);
         }
-        left.addAll(RolePin.warnings(state));
+        draft.left.addAll(RolePin.warnings(state));
         List<PlanStep> irreversible = new ArrayList<>(undo.irreversible());
-        irreversible.addAll(stranded);
+        irreversible.addAll(draft.stranded);
         irreversible.addAll(back.impossible);
         back.steps.addAll(0, preparation);
         for (PlanStep step : preparation) {
             if (step instanceof PlanStep.ClaimSlots(var successor, var slots)) {
-                left.add(Reason.of(PlanObstacle.KEYS_LEFT, slots, successor));
+                draft.left.add(Reason.of(PlanObstacle.KEYS_LEFT, slots, successor));
             }
         }
         Plan rollBack = new Plan(PlanKind.UNDO, identity, operation.plan().nodes(), back.steps);
-        return new Recovery(preparation, revisedAdvice(), rollBack, irreversible, left);
+        return new Recovery(preparation, revisedAdvice(), rollBack, irreversible, draft.left);
     }
 
     /** Returns the cluster before the operation, plus the nodes that it has added and minus those that it has removed. */
@@ -160,7 +159,7 @@ public final class RecoveryAdvisor {
         ClusterTopology then = withServersHandedOver();
         ClusterTopology known = knownMembers();
         List<StepAdvice> revised = new ArrayList<>();
-        for (StepAdvice one : advice) {
+        for (StepAdvice one : draft.advice) {
             StepAdvice next = one.isOpen() && one.step().move().isEmpty()
                     ? one.revised(StepRevision.of(one.resumeAs(), operation.plan(), known, now, then))
                     : one;
@@ -194,179 +193,18 @@ public final class RecoveryAdvisor {
         return now.with(nodes);
     }
 
-    private void adviseMove(OperationStep step, SlotMove move) {
-        StepStatus status = state.status(step.number());
-        if (status != StepStatus.DONE && state.awaitsEarlier(step)) {
-            // keep the step as planned: earlier steps may still move its slots
-            add(step, StepAdvice.Verdict.TO_DO, step.step());
-            return;
-        }
-        SlotSet lastMoved = move.slots().minus(movedByLaterSteps);
-        if (lastMoved.isEmpty()) {
-            add(step, StepAdvice.Verdict.ALREADY_DONE, step.step());
-            return;
-        }
-        Optional<ClusterNode> source = currentHolder(move.source());
-        Optional<ClusterNode> target = successor(move.target()).or(() -> futureMaster(step, move.target()));
-        if (target.isEmpty()) {
-            adviseWithoutTarget(step, move, lastMoved, source);
-        } else if (source.isEmpty() || source.get().id().equals(target.get().id())) {
-            adviseWithoutSource(step, move, lastMoved, target.get());
-        } else {
-            adviseMove(step, new SlotMove(move.source(), move.target(), lastMoved), source.get(), target.get());
-        }
-    }
-
-    private void adviseMove(OperationStep step, SlotMove move, ClusterNode source, ClusterNode target) {
-        NodeId from = source.id();
-        NodeId to = target.id();
-        SlotProgress progress = SlotProgress.of(move, source, target, now);
-        SlotSet arrived = progress.moved().plus(progress.open());
-        movedByLaterSteps = movedByLaterSteps.plus(arrived);
-        SlotSet returning =
-                hasRefusedKeys(step) ? progress.open().and(source.slots()).and(source.markedSlots()) : SlotSet.EMPTY;
-        SlotSet arriving = progress.open().minus(returning);
-        recordArrived(arrived.minus(returning), move.target(), from, to);
-        if (!returning.isEmpty()) {
-            // Close the slots at the source first (the list is reversed later).
-            // Until then, the source answers ASK to every key that comes back.
-            toComplete.add(new PlanStep.MoveKeys(to, from, returning));
-            toComplete.add(new PlanStep.CloseSlots(from, returning));
-        }
-        boolean lostMarks = !source.id().equals(move.source()) || !target.id().equals(move.target());
-        if (lostMarks
-                && state.status(step.number()) != StepStatus.PENDING
-                && !progress.fresh().isEmpty()) {
-            // before Valkey 8, a failover loses the migration marks, and keys may already have moved
-            toComplete.add(new PlanStep.MoveKeys(to, from, progress.fresh()));
-            left.add(Reason.of(PlanObstacle.KEYS_LEFT, progress.fresh(), to));
-        }
-        if (!arriving.isEmpty()) {
-            toComplete.add(new PlanStep.MoveSlots(new SlotMove(from, to, arriving)));
-        }
-        if (!progress.open().isEmpty()) {
-            left.add(Reason.of(PlanObstacle.HALF_MOVED, progress.open(), from, to));
-        }
-        SlotSet toMove = progress.fresh().plus(progress.open());
-        if (!progress.elsewhere().isEmpty()) {
-            block(step, PlanObstacle.SLOTS_TAKEN, progress.elsewhere());
-        } else if (toMove.isEmpty()) {
-            add(step, StepAdvice.Verdict.ALREADY_DONE, step.step());
-        } else {
-            boolean isHalfDone = !progress.open().isEmpty() || !progress.moved().isEmpty();
-            add(
-                    step,
-                    isHalfDone ? StepAdvice.Verdict.TO_COMPLETE : StepAdvice.Verdict.TO_DO,
-                    new PlanStep.MoveSlots(new SlotMove(from, to, toMove)));
-        }
-    }
-
-    /** Whether a server has refused keys. A rollback must then bring the moved keys back, because it cannot complete the move first. */
-    private boolean hasRefusedKeys(OperationStep step) {
-        return state.reason(step.number())
-                .filter(reason -> switch (Remedy.of(reason)) {
-                    case MORE_MEMORY, WRITES, REPLACE_OR_REMOVE -> true;
-                    case CREDENTIALS, NONE ->
-                        reason.text().contains(MigrateCommand.FROM_TARGET)
-                                || reason.text().contains("DUMP payload version");
-                    case NODE, CLUSTER -> false;
-                })
-                .isPresent();
-    }
-
-    /** Advises on a move whose source is dead, removed, or now the same node as the target. Only what the target has can be recovered. */
-    private void adviseWithoutSource(OperationStep step, SlotMove move, SlotSet slots, ClusterNode target) {
-        SlotSet arrived = slots.and(target.slots());
-        SlotSet missing = slots.minus(arrived);
-        movedByLaterSteps = movedByLaterSteps.plus(arrived);
-        recordArrived(arrived, move.target(), move.source(), target.id());
-        SlotSet taken = missing.and(ownedByOthers(move.source(), target.id()));
-        SlotSet inDoubt = missing.minus(taken).and(target.markedSlots());
-        if (!inDoubt.isEmpty()) {
-            left.add(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, move.source(), inDoubt));
-        }
-        if (missing.isEmpty()) {
-            add(step, StepAdvice.Verdict.ALREADY_DONE, step.step());
-        } else if (taken.isEmpty()) {
-            block(step, PlanObstacle.HEIR_MISSING, move.source());
-        } else {
-            block(step, PlanObstacle.SLOTS_TAKEN, taken);
-        }
-    }
-
-    private void adviseWithoutTarget(
-            OperationStep step, SlotMove move, SlotSet slots, Optional<ClusterNode> livingSource) {
-        StepStatus status = state.status(step.number());
-        boolean isAlive = now.isUsable(move.target());
-        SlotSet untouched = isAlive && livingSource.isPresent()
-                ? livingSource.get().slots().minus(livingSource.get().markedSlots())
-                : status == StepStatus.PENDING ? slots : SlotSet.EMPTY;
-        SlotSet inDoubt = slots.minus(untouched).minus(ownedByOthers(move.source(), move.target()));
-        if (status == StepStatus.DONE) {
-            stranded.add(step.step());
-        } else {
-            block(step, isAlive ? PlanObstacle.NO_MASTER_ANY_MORE : PlanObstacle.HEIR_MISSING, move.target());
-            if (!inDoubt.isEmpty()) {
-                left.add(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, move.target(), inDoubt));
-            }
-        }
-    }
-
-    private SlotSet ownedByOthers(NodeId source, NodeId target) {
-        return SlotSet.union(now.masters().stream()
-                .filter(node -> node.isUsable()
-                        && !node.id().equals(source)
-                        && !node.id().equals(target))
-                .map(ClusterNode::slots));
-    }
-
-    /** Returns the target as it will be once earlier, unfinished steps have made it a master of this cluster. */
-    private Optional<ClusterNode> futureMaster(OperationStep step, NodeId target) {
-        List<PlanStep> before = operation.steps().subList(0, step.number()).stream()
-                .filter(earlier -> state.status(earlier.number()) != StepStatus.DONE)
-                .map(OperationStep::step)
-                .filter(earlier -> earlier instanceof PlanStep.Reset || earlier instanceof PlanStep.Meet)
-                .toList();
-        return Projection.after(now, operation.plan(), before)
-                .node(target)
-                .filter(node -> node.isMaster() && node.isUsable());
-    }
-
-    /** Records moved slots for the rollback, which returns each slot to its owner before the first step. */
-    private void recordArrived(SlotSet arrived, NodeId target, NodeId from, NodeId to) {
-        SlotSet away = arrived.minus(operation.before().slotsOf(target));
-        for (ClusterNode owner : operation.before().masters()) {
-            SlotSet own = away.and(owner.slots());
-            if (!own.isEmpty()) {
-                away = away.minus(own);
-                recordMoved(currentHolder(owner.id()).map(ClusterNode::id).orElse(from), to, own);
-            }
-        }
-        recordMoved(from, to, away);
-    }
-
-    private void recordMoved(NodeId home, NodeId to, SlotSet slots) {
-        if (!slots.isEmpty() && !home.equals(to)) {
-            done.add(new PlanStep.MoveSlots(new SlotMove(home, to, slots)));
-        }
-    }
-
-    private Optional<ClusterNode> successor(NodeId node) {
-        return Successor.of(node, operation.before(), now);
-    }
-
-    /** Returns the node's successor as master, or the node itself if it has given away all its slots. */
-    private Optional<ClusterNode> currentHolder(NodeId node) {
-        return successor(node)
-                .or(() -> now.node(node).filter(one -> Successor.hasGivenAllSlots(node, operation.before(), now)));
-    }
-
     private void adviseOther(OperationStep step) {
         boolean wasDone = state.status(step.number()) == StepStatus.DONE;
-        if (hasHappened(step)) {
-            done.add(step.step());
+        Optional<InterruptedFailover> failover = InterruptedFailover.of(step, state, now);
+        Optional<Reason> obstacle = failover.flatMap(InterruptedFailover::obstacle);
+        if (obstacle.isPresent()) {
+            adviseFailover(step.step(), failover.orElseThrow());
+            draft.block(step, obstacle.get());
+            return;
+        } else if (hasHappened(step)) {
+            draft.done.add(step.step());
             if (!wasDone) {
-                add(step, StepAdvice.Verdict.ALREADY_DONE, step.step());
+                draft.add(step, StepAdvice.Verdict.ALREADY_DONE, step.step());
             }
             return;
         }
@@ -377,42 +215,40 @@ public final class RecoveryAdvisor {
                                 || step.step() instanceof PlanStep.Configure)
                 || state.unrestoredPriorities().contains(step)) {
             // a part of it may be done, which is taken back with the whole
-            done.add(step.step());
+            draft.done.add(step.step());
         }
         if (wasBegun
                 && step.step() instanceof PlanStep.Replicate it
                 && !now.slotsOf(it.node()).isEmpty()) {
             // it may have followed its new master, and has taken over since
-            stranded.add(it);
+            draft.stranded.add(it);
         }
         adviseRemoval(step, wasBegun);
-        if (wasBegun) {
-            InterruptedFailover.of(step.step(), now).ifPresent(failover -> adviseFailover(step.step(), failover));
-        }
+        failover.ifPresent(interrupted -> adviseFailover(step.step(), interrupted));
         if (wasBegun && step.step() instanceof PlanStep.MoveKeys move) {
-            left.add(Reason.of(PlanObstacle.KEYS_LEFT, move.slots(), move.source()));
+            draft.left.add(Reason.of(PlanObstacle.KEYS_LEFT, move.slots(), move.source()));
         }
-        add(step, wasBegun ? StepAdvice.Verdict.TO_COMPLETE : StepAdvice.Verdict.TO_DO, step.step());
+        draft.add(step, wasBegun ? StepAdvice.Verdict.TO_COMPLETE : StepAdvice.Verdict.TO_DO, step.step());
     }
 
     private void adviseFailover(PlanStep step, InterruptedFailover failover) {
-        failover.warning().ifPresent(left::add);
+        failover.warning().ifPresent(draft.left::add);
         if (failover.hasSwappedRoles()) {
-            done.add(step);
+            draft.done.add(step);
         } else if (failover.hasChangedRoles()) {
-            stranded.add(step);
+            draft.stranded.add(step);
         }
     }
 
     private void adviseRemoval(OperationStep step, boolean wasBegun) {
         // a paused step counts as not begun, although it has sent commands
         if (step.step() instanceof PlanStep.Forget forget && (wasBegun || !isYetToCome(step) && isPartlyDone(forget))) {
-            left.add(lastCopy(forget.node()).orElse(Reason.of(PlanObstacle.HALF_FORGOTTEN, forget.node())));
+            draft.left.add(lastCopy(forget.node()).orElse(Reason.of(PlanObstacle.HALF_FORGOTTEN, forget.node())));
         } else if (step.step() instanceof PlanStep.Reset reset && isForgotten(reset.node())) {
-            lastCopy(reset.node()).ifPresentOrElse(left::add, () -> {
+            lastCopy(reset.node()).ifPresentOrElse(draft.left::add, () -> {
                 // this cannot be undone: a node that all have forgotten must not continue as a member
-                toComplete.add(reset);
-                left.add(Reason.of(PlanObstacle.FORGOTTEN_ONLY, reset.node()));
+                draft.toComplete.add(reset);
+                draft.left.add(Reason.of(PlanObstacle.FORGOTTEN_ONLY, reset.node()));
             });
         }
     }
@@ -478,19 +314,5 @@ public final class RecoveryAdvisor {
     private boolean isForgotten(NodeId node) {
         return views.entrySet().stream()
                 .noneMatch(view -> !view.getKey().equals(node) && Membership.isListed(view.getValue(), node));
-    }
-
-    private void block(OperationStep step, PlanObstacle why, Object fact) {
-        add(new StepAdvice(step, StepAdvice.Verdict.BLOCKED, step.step(), Optional.of(Reason.of(why, fact))));
-    }
-
-    private void add(OperationStep step, StepAdvice.Verdict verdict, PlanStep resumeAs) {
-        add(new StepAdvice(step, verdict, resumeAs, Optional.empty()));
-    }
-
-    private void add(StepAdvice one) {
-        if (state.status(one.step().number()) != StepStatus.DONE) {
-            advice.add(one);
-        }
     }
 }

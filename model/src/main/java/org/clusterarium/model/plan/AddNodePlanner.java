@@ -90,7 +90,7 @@ public final class AddNodePlanner {
         return picture.usableMasters().stream()
                 .findFirst()
                 .map(ClusterNode::id)
-                .orElseThrow(() -> new RefusedException(PlanObstacle.NO_MASTER_TO_MEET));
+                .orElseThrow(() -> new RefusedException(PlanObstacle.NO_MASTER_ANSWERS));
     }
 
     private static PlanBuilder joining(ClusterPicture picture, EmptyNode newcomer) {

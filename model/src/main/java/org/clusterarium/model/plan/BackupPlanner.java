@@ -28,7 +28,7 @@ public final class BackupPlanner {
                 .filter(picture.topology()::isServing)
                 .toList();
         if (owners.isEmpty()) {
-            throw new RefusedException(PlanObstacle.NO_MASTER_TO_READ);
+            throw new RefusedException(PlanObstacle.NO_MASTER_ANSWERS);
         }
         for (ClusterNode master : owners) {
             long offset = picture.factsOf(master.id()).replicationOffset();

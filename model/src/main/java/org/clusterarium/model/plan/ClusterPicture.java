@@ -156,7 +156,7 @@ public record ClusterPicture(
         requireNoOpenSlots();
         SlotSet missing = SlotSet.ALL.minus(topology.coveredSlots());
         if (!missing.isEmpty()) {
-            throw new RefusedException(PlanObstacle.NO_MASTER_FOR_KEYS, missing);
+            throw new RefusedException(PlanObstacle.NO_OWNER, missing);
         }
     }
 

@@ -159,6 +159,31 @@ class ReplicaRecoveryTest {
     }
 
     @Test
+    void onlyAPersonChoosesBetweenTwoMastersWithoutSentinels() {
+        Recovery recovery = killedDuring(new PlanStep.Failover(id(3), id(0), FailoverMode.ORDERLY), false, true);
+
+        Reason twoMasters = Reason.of(PlanObstacle.TWO_MASTERS, id(0), id(3));
+        assertThat(recovery.left()).containsExactly(twoMasters);
+        assertThat(recovery.steps().getFirst().reason()).contains(twoMasters);
+        assertThatThrownBy(recovery::requireRollBack).hasMessageContaining("both masters");
+    }
+
+    @Test
+    void theServerThatAnInterruptedFailoverHasCutOffIsAskedToo() {
+        ClusterNode master = BEFORE.node(id(0)).orElseThrow();
+        ClusterNode replica = BEFORE.node(id(3)).orElseThrow();
+        ClusterTopology pair = new ClusterTopology(Shape.REPLICATION, List.of(master, replica));
+        ClusterTopology alone = pair.with(List.of(master));
+        OperationState planned =
+                after(0, plan(PlanKind.FAILOVER, new PlanStep.Failover(id(3), id(0), FailoverMode.ORDERLY)), pair);
+        OperationState begun = planned.after(new OperationEvent.Begun(0));
+
+        assertThat(RecoveryAdvisor.unlistedServers(begun, alone)).containsExactly(replica.address());
+        assertThat(RecoveryAdvisor.unlistedServers(begun, pair)).isEmpty();
+        assertThat(RecoveryAdvisor.unlistedServers(planned, alone)).isEmpty();
+    }
+
+    @Test
     void theSentinelsGoOnWithTheFailoverOfAKilledProgram() {
         PlanStep failover =
                 new SentinelStep.FailOver("shop", id(3), id(0), FailoverMode.ORDERLY, 100, false, List.of());

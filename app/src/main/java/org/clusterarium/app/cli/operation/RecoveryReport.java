@@ -11,6 +11,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
+import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
@@ -24,11 +25,12 @@ final class RecoveryReport {
     private final PlainNames names;
     private final String seed;
 
-    RecoveryReport(Console console, List<NodeView> views) {
+    /** @param planned the nodes of the operation's plan, which also knows the addresses of servers that are gone */
+    RecoveryReport(Console console, List<NodeView> views, List<PlannedNode> planned) {
         ClusterTopology now = MergedView.of(views);
         this.console = console;
-        this.words = PlanWords.ofAddresses(now, Locale.ENGLISH);
-        this.names = new PlainNames(now, List.of());
+        this.names = new PlainNames(now, planned);
+        this.words = new PlanWords(Locale.ENGLISH, id -> names.in(id.value()));
         // a node that has just died is not flagged yet
         this.seed = now.nodes().stream()
                 .filter(node -> views.stream().anyMatch(view -> view.observer().equals(node.id())))
@@ -104,6 +106,7 @@ final class RecoveryReport {
                 .map(Reason::what)
                 .anyMatch(what -> what != PlanObstacle.FORGOTTEN_ONLY
                         && what != PlanObstacle.STEPPED_DOWN
+                        && what != PlanObstacle.TWO_MASTERS
                         && what != PlanObstacle.WRITES_NOT_PAUSED
                         && what != PlanObstacle.STILL_NO_FAILOVER
                         && what != PlanObstacle.STILL_PINNED);

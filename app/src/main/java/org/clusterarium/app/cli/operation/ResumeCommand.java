@@ -35,6 +35,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
@@ -95,29 +96,38 @@ public final class ResumeCommand extends ServerCommand {
     @Override
     protected int run() throws IOException {
         RunnerOptions options = options();
-        boolean leaves = ending != null && ending.leave && !dryRun;
         ConnectionRequest request = request(seeds.all).with(login.withoutAddress(this));
         Session session = connect(request, dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, confirmation.name);
         session.troubles().stream().map(TroubleWords::inEnglish).forEach(console::warn);
         OperationJournals journals = environment.journals(console::warn);
-        List<NodeView> views = session.views();
-        ClusterTopology now = MergedView.of(views);
-        List<Path> open = journals.unfinished(now);
-        RecoveryReport recoveries = new RecoveryReport(console, views);
+        List<Path> open = journals.unfinished(session.topology());
         if (open.isEmpty()) {
-            List<Path> aside = leaves ? journals.archiveUnreadable() : List.of();
+            RecoveryReport recoveries = new RecoveryReport(console, session.views(), List.of());
+            List<Path> aside = leaves() ? journals.archiveUnreadable() : List.of();
             return aside.isEmpty() ? recoveries.printNothingLeft(journals.unreadable()) : recoveries.putAside(aside);
         }
-        Path path = open.get(0);
+        Path path = open.getFirst();
+        List<NodeAddress> unlisted = RecoveryAdvisor.unlistedServers(OperationRun.left(path), session.topology());
+        return end(unlisted.isEmpty() ? session : session.with(unlisted), request, path, options);
+    }
+
+    private boolean leaves() {
+        return ending != null && ending.leave && !dryRun;
+    }
+
+    /** Continues, rolls back or leaves the operation of this journal. */
+    private int end(Session session, ConnectionRequest request, Path path, RunnerOptions options) throws IOException {
+        List<NodeView> views = session.views();
         Plan plan = OperationRun.left(path).operation().plan();
         // a user who repeats an interrupted --roll-back wants it to go on, and not the first operation again
         boolean rollsBack = ending != null && ending.rollBack && plan.kind() != PlanKind.UNDO;
         // discover the Sentinels first, because they may need a different login
         session.sentinels();
-        PlainNames names = new PlainNames(now, plan.nodes());
+        PlainNames names = new PlainNames(session.topology(), plan.nodes());
         if (dryRun && !rollsBack) {
-            return recoveries.printRemaining(
-                    RecoveryAdvisor.advise(OperationRun.left(path), views), path, JournalFile.isInUse(path));
+            return new RecoveryReport(console, views, plan.nodes())
+                    .printRemaining(
+                            RecoveryAdvisor.advise(OperationRun.left(path), views), path, JournalFile.isInUse(path));
         }
         if (dryRun) {
             return withLeaveHint(names, () -> printRollback(session, path, views));
@@ -131,7 +141,7 @@ public final class ResumeCommand extends ServerCommand {
             if (spec.commandLine().getParseResult().hasMatchedOption("--throttle")) {
                 run.setPace(pace.pace);
             }
-            if (leaves) {
+            if (leaves()) {
                 return leave(run, run.settle(views));
             }
             warnAboutOlderShards(run.state());
@@ -184,7 +194,8 @@ public final class ResumeCommand extends ServerCommand {
     }
 
     private int leave(OperationRun run, List<NodeView> views) throws IOException {
-        return new RecoveryReport(console, views).left(run.abandon(views), run.journal());
+        return new RecoveryReport(console, views, run.state().operation().plan().nodes())
+                .left(run.abandon(views), run.journal());
     }
 
     /** Prints the steps of the rollback, or refuses it as the real one would. */

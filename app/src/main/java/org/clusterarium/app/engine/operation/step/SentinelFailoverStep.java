@@ -71,6 +71,9 @@ final class SentinelFailoverStep implements Step {
 
     private boolean hasSteppedDown;
 
+    /** When clients have waited too long for the promotion; empty until they begin to wait. */
+    private Optional<Deadline> abortDeadline = Optional.empty();
+
     /** Whether the old master was seen to follow the new one before its pause ran out. */
     private boolean wasDemotedInTime;
 
@@ -120,7 +123,9 @@ final class SentinelFailoverStep implements Step {
             }
             if (step.mode() == FailoverMode.ORDERLY && first.masterInfo().isPresent() && !wasDemotedInTime) {
                 // a master that hangs takes writes when it wakes, until the Sentinels demote it
-                markUnverified(io, PlanObstacle.WRITES_NOT_PAUSED);
+                markUnverified(
+                        io,
+                        last.masterInfo().isEmpty() ? PlanObstacle.MASTER_MAY_WAKE : PlanObstacle.WRITES_NOT_PAUSED);
             }
             if (hasSteppedDown) {
                 io.ask(master, ServerRole.CONFIG_REWRITE);
@@ -272,7 +277,6 @@ final class SentinelFailoverStep implements Step {
 
     /** Polls until the replica is the master for all Sentinels. The old master gets REPLICAOF at once, so that later writes are refused instead of lost. */
     private FailoverPoll awaitPromotion(StepIo io, WritePause pause) {
-        Optional<Deadline> abortDeadline = Optional.empty();
         int silentPolls = 0;
         while (true) {
             io.sleepThroughStop(io.shortPause());
@@ -280,38 +284,49 @@ final class SentinelFailoverStep implements Step {
             noteRestarts(io, poll);
             silentPolls = poll.masterInfo().isPresent() ? 0 : silentPolls + 1;
             wasDemotedInTime |= silentPolls == 0 && poll.isMasterDemoted() && !pause.hasRunOut();
-            boolean areWritesWaiting = !poll.isPromoted()
-                    && poll.masterInfo().isPresent()
-                    && (pause.isOpen() || poll.isMasterFailingOver());
-            if (areWritesWaiting) {
-                abortDeadline = abortDeadline.or(() -> Optional.of(io.deadline(Duration.ofSeconds(CATCH_UP_SECONDS))));
-                if (abortDeadline.orElseThrow().isOver()) {
-                    abort(io, pause);
-                    abortDeadline = Optional.empty();
-                }
-            } else {
-                requireUnderWay(io, poll);
-            }
-            if (poll.thirdMaster().isPresent()) {
-                replica = poll.thirdMaster().filter(any -> step.isOpen()).orElseThrow(() -> otherPromoted(poll));
-            } else if (poll.isReplicaMaster() && !poll.reportedMasters().isEmpty()) {
-                // detect writes during the pause by the change counter: pings move the replication offset too
-                if (poll.changes() > changesAtPause) {
-                    markUnverified(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
-                }
-                if (!poll.isMasterDemoted()) {
-                    io.ask(master, ServerRole.follow(replica));
-                } else if (poll.allNameReplica() && silentPolls != 1) {
-                    // one lost reply proves nothing, because a Sentinel closes the connections of a server that it
-                    // demotes
-                    return poll;
-                }
+            requireProgress(io, pause, poll);
+            // one lost reply proves nothing, because a Sentinel closes the connections of a server that it demotes
+            if (followPromotion(io, poll) && silentPolls != 1) {
+                return poll;
             }
             if (!poll.isPromoted() && io.elapsed().toSeconds() >= TIMEOUT_SECONDS) {
                 leader.requireAnswer(io);
             }
             requireTimeLeft(io);
         }
+    }
+
+    /** Aborts a failover for which clients have waited too long. Throws if the Sentinels have given it up. */
+    private void requireProgress(StepIo io, WritePause pause, FailoverPoll poll) {
+        boolean areWritesWaiting =
+                !poll.isPromoted() && poll.masterInfo().isPresent() && (pause.isOpen() || poll.isMasterFailingOver());
+        if (!areWritesWaiting) {
+            requireUnderWay(io, poll);
+            return;
+        }
+        abortDeadline = abortDeadline.or(() -> Optional.of(io.deadline(Duration.ofSeconds(CATCH_UP_SECONDS))));
+        if (abortDeadline.orElseThrow().isOver()) {
+            abort(io, pause);
+            abortDeadline = Optional.empty();
+        }
+    }
+
+    /** Lets the old master follow the new one, if there is one. Returns whether it does so or is silent, and all Sentinels name the new master. */
+    private boolean followPromotion(StepIo io, FailoverPoll poll) {
+        if (poll.thirdMaster().isPresent()) {
+            replica = poll.thirdMaster().filter(any -> step.isOpen()).orElseThrow(() -> otherPromoted(poll));
+            return false;
+        } else if (!poll.isReplicaMaster() || poll.reportedMasters().isEmpty()) {
+            return false;
+        }
+        // detect writes during the pause by the change counter: pings move the replication offset too
+        if (poll.changes() > changesAtPause) {
+            markUnverified(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
+        }
+        if (!poll.isMasterDemoted()) {
+            io.ask(master, ServerRole.follow(replica));
+        }
+        return poll.isMasterDemoted() && poll.allNameReplica();
     }
 
     /**

@@ -163,7 +163,7 @@ class SentinelFailoverStepTest {
 
         assertThat(step.isComplete()).isTrue();
         assertThat(step.progress().verifications)
-                .containsExactly(Verification.unverified(PlanObstacle.WRITES_NOT_PAUSED, MASTER));
+                .containsExactly(Verification.unverified(PlanObstacle.MASTER_MAY_WAKE, MASTER));
     }
 
     @Test
