@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.operation.step;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
@@ -21,11 +22,32 @@ final class FailoverLeader {
     private static final NodeCommand MASTERS = NodeCommand.of("SENTINEL", "MASTERS");
 
     private final SentinelStep.FailOver step;
+    private List<NodeAddress> sentinels;
     private NodeAddress leader;
 
     FailoverLeader(SentinelStep.FailOver step) {
         this.step = step;
-        leader = step.sentinels().getFirst();
+        sentinels = step.sentinels();
+        leader = sentinels.getFirst();
+    }
+
+    /**
+     * Leaves out the Sentinels that do not answer now, as a new plan would. Each question to one that hangs would prolong the pause of the clients.
+     * If none answers, all stay, because the network may only be slow.
+     */
+    void dropSilentSentinels(StepIo io) {
+        List<NodeReply> replies = askAll(io);
+        List<NodeAddress> answering = IntStream.range(0, replies.size())
+                .filter(i -> replies.get(i).answered())
+                .mapToObj(sentinels::get)
+                .toList();
+        sentinels = answering.isEmpty() ? sentinels : answering;
+        leader = sentinels.getFirst();
+    }
+
+    /** The Sentinels that take part in the failover. */
+    List<NodeAddress> sentinels() {
+        return sentinels;
     }
 
     String hostAndPort() {
@@ -35,7 +57,7 @@ final class FailoverLeader {
     /** Sends SENTINEL FAILOVER to one Sentinel after the other, until one accepts it. Returns the last reply. */
     NodeReply sendFailover(StepIo io) {
         NodeReply reply = NodeReply.Unreachable.CLOSED;
-        for (NodeAddress sentinel : step.sentinels()) {
+        for (NodeAddress sentinel : sentinels) {
             leader = sentinel;
             reply = io.ask(sentinel, NodeCommand.of("SENTINEL", "FAILOVER", step.name()));
             if (isAccepted(reply)) {
@@ -86,13 +108,11 @@ final class FailoverLeader {
      * @return false if no Sentinel that answers does so
      */
     boolean findNext(StepIo io, NodeAddress master) {
-        List<NodeReply> replies = io.askWithTimeout(step.sentinels().stream()
-                .map(sentinel -> new Question(sentinel, MASTERS))
-                .toList());
+        List<NodeReply> replies = askAll(io);
         for (int i = 0; i < replies.size(); i++) {
             Map<String, String> fields = masterFields(replies.get(i));
             if (isBusy(fields) || namesOther(fields, master)) {
-                leader = step.sentinels().get(i);
+                leader = sentinels.get(i);
                 return true;
             }
         }
@@ -112,9 +132,7 @@ final class FailoverLeader {
     }
 
     boolean isAnySentinelBusy(StepIo io) {
-        return io.askEach(step.sentinels(), MASTERS).stream()
-                .map(this::masterFields)
-                .anyMatch(FailoverLeader::isBusy);
+        return askAll(io).stream().map(this::masterFields).anyMatch(FailoverLeader::isBusy);
     }
 
     private static boolean isBusy(Map<String, String> fields) {
@@ -147,6 +165,12 @@ final class FailoverLeader {
     private static long millis(Map<String, String> fields, String name) {
         String text = fields.getOrDefault(name, "");
         return text.matches("[0-9]{1,15}") ? Long.parseLong(text) : 0;
+    }
+
+    private List<NodeReply> askAll(StepIo io) {
+        return io.askWithTimeout(sentinels.stream()
+                .map(sentinel -> new Question(sentinel, MASTERS))
+                .toList());
     }
 
     private NodeReply ask(StepIo io, NodeCommand command) {

@@ -9,7 +9,6 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.SentinelReplyParser;
-import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -21,11 +20,11 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
     private static final String IDLE = "no-failover";
 
     /** INFO for both servers, then the address of the master from each Sentinel. */
-    static List<Question> questions(NodeAddress replica, NodeAddress master, SentinelStep.FailOver step) {
-        NodeCommand where = NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", step.name());
+    static List<Question> questions(NodeAddress replica, NodeAddress master, String name, List<NodeAddress> sentinels) {
+        NodeCommand where = NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name);
         return Stream.concat(
                         Stream.of(new Question(replica, StepIo.INFO), new Question(master, StepIo.INFO)),
-                        step.sentinels().stream().map(sentinel -> new Question(sentinel, where)))
+                        sentinels.stream().map(sentinel -> new Question(sentinel, where)))
                 .toList();
     }
 

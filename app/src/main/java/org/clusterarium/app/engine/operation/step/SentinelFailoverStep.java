@@ -97,6 +97,7 @@ final class SentinelFailoverStep implements Step {
     /** Runs the failover. Once the master is known, the user cannot stop this step, because the Sentinels would go on without this program. */
     @Override
     public void run(StepIo io) {
+        leader.dropSilentSentinels(io);
         FailoverPoll found = findMaster(io);
         requireOneName(io, found);
         FailoverPoll first = awaitOneMaster(io, found);
@@ -121,7 +122,7 @@ final class SentinelFailoverStep implements Step {
             if (last.masterInfo().isPresent()) {
                 pause.unpauseAfter(DISCONNECT);
             }
-            if (step.mode() == FailoverMode.ORDERLY && first.masterInfo().isPresent() && !wasDemotedInTime) {
+            if (step.mode() == FailoverMode.ORDERLY && !wasDemotedInTime) {
                 // a master that hangs takes writes when it wakes, until the Sentinels demote it
                 markUnverified(
                         io,
@@ -397,7 +398,8 @@ final class SentinelFailoverStep implements Step {
 
     /** @param hasTimeout true after SENTINEL FAILOVER was sent: clients are waiting then, and the replica may hang */
     private FailoverPoll poll(StepIo io, boolean hasTimeout) {
-        List<Question> questions = FailoverPoll.questions(replica, context.addressOf(master), step);
+        List<Question> questions =
+                FailoverPoll.questions(replica, context.addressOf(master), step.name(), leader.sentinels());
         return new FailoverPoll(
                 replica, context.addressOf(master), hasTimeout ? io.askWithTimeout(questions) : io.askAll(questions));
     }

@@ -67,6 +67,8 @@ public final class StepIo {
     private CompletableFuture<Void> pumped = new CompletableFuture<>();
     private Optional<Driven> driven = Optional.empty();
     private Optional<Reason> waitReason = Optional.empty();
+    private OpenQuestions asked = OpenQuestions.NONE;
+    private boolean hasOverdueAlarm;
     private boolean isStopping;
     private boolean defersStop;
     private boolean mayProceed;
@@ -159,9 +161,25 @@ public final class StepIo {
         List<NodeReply> replies = new ArrayList<>();
         for (int from = 0; from < questions.size(); from += PIPELINE) {
             List<Question> part = questions.subList(from, Math.min(questions.size(), from + PIPELINE));
-            replies.addAll(awaitAll(part.stream().map(this::send).toList()));
+            asked = new OpenQuestions(part, part.stream().map(this::send).toList(), elapsed());
+            wakeRunnerWhenOverdue();
+            replies.addAll(awaitAll(asked.replies()));
         }
         return replies;
+    }
+
+    /** The runner reads {@link #awaited} only when something wakes it. One alarm serves all questions, because a step can send thousands in a second. */
+    private void wakeRunnerWhenOverdue() {
+        Duration left = asked.untilOverdue(elapsed());
+        if (!hasOverdueAlarm && asked.firstOpen().isPresent() && left.isPositive()) {
+            hasOverdueAlarm = true;
+            context.time().after(left.toNanos(), () -> context.inbox().execute(this::renewOverdueAlarm));
+        }
+    }
+
+    private void renewOverdueAlarm() {
+        hasOverdueAlarm = false;
+        wakeRunnerWhenOverdue();
     }
 
     /** Sends all commands at once, and waits two seconds at most. A server that hangs counts as unreachable then. */
@@ -425,6 +443,8 @@ public final class StepIo {
     }
 
     Optional<Reason> awaited() {
-        return progress.awaited.or(() -> waitReason.filter(any -> elapsed().toSeconds() >= AWAITED_AFTER_SECONDS));
+        return progress.awaited
+                .or(() -> waitReason.filter(any -> elapsed().toSeconds() >= AWAITED_AFTER_SECONDS))
+                .or(() -> asked.overdue(elapsed()).filter(any -> !progress.waitsForPerson));
     }
 }

@@ -184,6 +184,35 @@ class SentinelFailoverStepTest {
                 .containsExactly(Verification.unverified(PlanObstacle.WRITES_NOT_PAUSED, MASTER));
     }
 
+    @Test
+    void aPlannedFailoverIsNotVerifiedIfTheMasterIsSilentFromTheStart() {
+        master.isSilent = true;
+        RunningStep step = start();
+        time.pass(1);
+
+        promote();
+        time.pass(1);
+
+        assertThat(step.isComplete()).isTrue();
+        assertThat(step.progress().verifications)
+                .containsExactly(Verification.unverified(PlanObstacle.MASTER_MAY_WAKE, MASTER));
+    }
+
+    @Test
+    void clientsDoNotWaitForASentinelThatHangsFromTheStart() {
+        first.hangs = true;
+        RunningStep step = start();
+        time.pass(3);
+        assertThat(second.isBusy).isTrue();
+
+        promote();
+        time.pass(1);
+
+        assertThat(step.isComplete()).isTrue();
+        assertThat(master.isPaused).isFalse();
+        assertThat(step.progress().verifications).isEmpty();
+    }
+
     private void promote() {
         replica.follows = "";
         for (Sentinel sentinel : List.of(first, second)) {

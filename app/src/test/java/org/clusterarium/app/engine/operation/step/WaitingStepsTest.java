@@ -85,6 +85,15 @@ class WaitingStepsTest {
         assertThat(step.failure().orElseThrow().what()).isEqualTo(PlanObstacle.AFTER);
     }
 
+    @Test
+    void anyStepNamesTheServerWhoseReplyIsOverdue() {
+        RunningStep step = start(context(command -> new CompletableFuture<>(), NODES), new PlanStep.Reset(AWAY, false));
+        clock.pass(4);
+        assertThat(step.awaited()).isEmpty();
+        clock.pass(2);
+        assertThat(step.awaited().map(Reason::text).orElse("")).startsWith("node 10.0.0.1:6379 does not answer");
+    }
+
     /** Without the master's password a replica begins a copy each second, which is refused. */
     @Test
     void aCopyMayTakeItsTimeButNotOneThatNeverBegins() {
