@@ -308,6 +308,7 @@ public final class SampleOperations implements Operations, Inspection {
         return CompletableFuture.completedFuture(new RestoreFacts(
                 new BackupContent(
                         "/backups",
+                        "f00d",
                         12_345,
                         new TreeMap<>(),
                         backupOfModules,

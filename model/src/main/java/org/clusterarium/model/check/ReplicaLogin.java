@@ -52,6 +52,7 @@ public final class ReplicaLogin {
             rules.forEach(
                     rule -> logins.addAll(logins(List.of(rule.text().orElse("").split(" ")))));
             settings.put(ACCEPTED, String.join(" ", logins));
+            settings.putAll(WriteRights.settings(rules));
         } else if (user.isEmpty()) {
             // before 6.0 there are no users, and no masteruser
             label(replies.get(2)).ifPresent(password -> settings.put(ACCEPTED, "#" + password));

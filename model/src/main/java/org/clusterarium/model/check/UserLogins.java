@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * @param needsPassword whether the server is known to refuse a client that does not log in
  * @param isReadOnly whether a migration has taken the right to write from all users
  */
-public record UserLogins(Map<String, Set<String>> passwords, boolean needsPassword, boolean isReadOnly) {
-    public static final UserLogins UNKNOWN = new UserLogins(Map.of(), false, false);
+public record UserLogins(
+        Map<String, Set<String>> passwords, boolean needsPassword, boolean isReadOnly, WriteRights rights) {
+    public static final UserLogins UNKNOWN = new UserLogins(Map.of(), false, false, WriteRights.UNKNOWN);
 
     public UserLogins {
         passwords = Collections.unmodifiableMap(new TreeMap<>(passwords));
@@ -30,13 +31,16 @@ public record UserLogins(Map<String, Set<String>> passwords, boolean needsPasswo
                         .distinct()
                         .collect(Collectors.toMap(user -> user, user -> ReplicaLogin.passwordsOf(user, settings))),
                 ReplicaLogin.needsPassword(settings),
-                settings.containsKey(WriteCheck.READ_ONLY_AND_WRITTEN));
+                settings.containsKey(WriteCheck.READ_ONLY_AND_WRITTEN),
+                WriteRights.of(settings));
     }
 
-    /** The users that another server lacks; none if its users are unknown. */
+    /** The users that another server lacks, or that can write only here; none if its users are unknown. A migration takes that right away on purpose. */
     List<String> missingAt(UserLogins other) {
         return passwords.keySet().stream()
-                .filter(user -> !other.passwords.isEmpty() && !other.passwords.containsKey(user))
+                .filter(user -> !other.passwords.isEmpty())
+                .filter(user ->
+                        !other.passwords.containsKey(user) || !other.isReadOnly && rights.endAt(user, other.rights))
                 .toList();
     }
 
@@ -47,12 +51,13 @@ public record UserLogins(Map<String, Set<String>> passwords, boolean needsPasswo
                 .toList();
     }
 
-    /** The users whose clients another server may refuse: it lacks the user, or one of its passwords. */
+    /** The users whose clients another server may refuse: it lacks the user, its right to write, or one of its passwords. */
     public List<String> refusedAt(UserLogins other) {
         Stream<String> withoutPassword = withOtherPasswordsAt(other).stream()
                 .filter(user ->
                         !other.of(user).containsAll(of(user)) && !other.of(user).contains(ReplicaLogin.ANY));
         return Stream.concat(missingAt(other).stream(), withoutPassword)
+                .distinct()
                 .sorted()
                 .toList();
     }

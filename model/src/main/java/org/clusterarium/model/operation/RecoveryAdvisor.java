@@ -225,6 +225,11 @@ public final class RecoveryAdvisor {
         }
         adviseRemoval(step, wasBegun);
         failover.ifPresent(interrupted -> adviseFailover(step.step(), interrupted));
+        // a paused step counts as not begun, although it has sent keys
+        if (!isYetToCome(step)
+                && (step.step() instanceof PlanStep.RestoreData || step.step() instanceof PlanStep.ImportKeys)) {
+            draft.left.add(Reason.of(PlanObstacle.KEYS_IN_PART));
+        }
         if (wasBegun && step.step() instanceof PlanStep.MoveKeys move) {
             draft.left.add(Reason.of(PlanObstacle.KEYS_LEFT, move.slots(), move.source()));
         }

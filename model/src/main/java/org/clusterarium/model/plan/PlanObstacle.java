@@ -16,6 +16,9 @@ public enum PlanObstacle {
     BACKUP_INCOMPLETE(
             "The backup has no data of slots {0}, because the file {1} is missing. Copy it into the folder, or use another backup"),
     BACKUP_DAMAGED("The file {0} of the backup is damaged: {1}. Copy it again, or use another backup"),
+    BACKUP_REPLACED(
+            "{0} holds another backup now. Put the planned one back: a later backup renames its folder. Or leave this restore, empty the cluster, and plan a new one"),
+    KEYS_IN_PART("the cluster may have only some of the keys that were to be copied into it"),
     RDB_TOO_NEW(
             "{0} has a format that is newer than this program: {1}. The server that wrote the file can load it. Start such a server with the file, or update this program"),
     RDB_APPEND_ONLY(
@@ -254,7 +257,6 @@ public enum PlanObstacle {
             "CONFIG REWRITE was skipped on {0}, because the append-only file has failed or is not written yet. A restart brings the old value back there"),
     HEIR_TOO_SMALL(
             "Replica {0} has a maxmemory of {1} MB, but its master uses {2} MB. As a master it would delete keys or refuse writes. Raise its maxmemory"),
-    OPERATION_RUNS("An operation is running. Pause or cancel it first"),
     ONLY_FOR_LABS("Mode LAB is only for labs on this computer"),
     NO_SENTINEL("No Sentinel answers"),
     NO_MASTER_TO_WATCH("The first Sentinel needs exactly one master, but {0} masters answer"),
@@ -280,10 +282,8 @@ public enum PlanObstacle {
     LEAVING_SENTINEL_SILENT("This Sentinel does not answer, so it cannot be told to leave. Start it first"),
     BAD_QUORUM("The quorum must be 1 to {0}, the number of Sentinels, not {1}"),
     IS_A_REPLICA("{0} is a replica of {1}. Let the Sentinels watch that master"),
-    SECRET_OPTION(
-            "{0} is a secret and would appear in plans and journals. Set it on each Sentinel with redis-cli and SENTINEL SET"),
     SECRET_SETTING(
-            "{0} is a secret and would appear in plans and journals. Set it on each server with redis-cli and CONFIG SET"),
+            "{0} is a secret and would appear in plans and journals. Set it on each server with redis-cli and {1}"),
     NOTHING_MOVES("no key has moved for several seconds"),
     OTHER_PROMOTED("the Sentinels promoted {0} instead"),
     PRIORITY_UNREAD("the Sentinels have not read the new replica-priority of {0} yet"),

@@ -1,7 +1,9 @@
 package org.clusterarium.model.plan;
 
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -377,9 +379,14 @@ public sealed interface PlanStep {
      * @param folder with the files, on the machine of this program
      * @param keys that the files hold and that have not expired, as counted for the plan
      * @param withoutModules whether keys of modules are left out
+     * @param fingerprint tells the planned backup from another one in the same folder; empty if it is unknown
      */
     @WireName("RestoreData")
-    record RestoreData(String folder, long keys, boolean withoutModules) implements PlanStep {
+    record RestoreData(
+            String folder,
+            long keys,
+            boolean withoutModules,
+            @RecordCodec.Added Optional<String> fingerprint) implements PlanStep {
         @Override
         public StepRule rule() {
             return StepRule.irreversible(Projection::noChange);

@@ -45,7 +45,8 @@ public final class RestorePlanner {
                 content.modules().values().stream().mapToLong(Long::longValue).sum();
         long keys = content.keys() + (withoutModules ? 0 : ofModules);
         return PlanBuilder.of(PlanKind.RESTORE, picture)
-                .add(new PlanStep.RestoreData(content.folder(), keys, withoutModules))
+                .add(new PlanStep.RestoreData(
+                        content.folder(), keys, withoutModules, Optional.of(content.fingerprint())))
                 .build();
     }
 
@@ -107,6 +108,7 @@ public final class RestorePlanner {
      * What the files of a backup hold.
      *
      * @param folder with the files
+     * @param fingerprint differs from that of any other backup
      * @param keys that have not expired, without those of modules
      * @param versions the keys for each version of the RDB format that a server must know to read them
      * @param modules how many keys there are of each data type of a module
@@ -116,6 +118,7 @@ public final class RestorePlanner {
      */
     public record BackupContent(
             String folder,
+            String fingerprint,
             long keys,
             SortedMap<Integer, Keys> versions,
             SortedMap<String, Long> modules,

@@ -306,7 +306,7 @@ public final class SentinelPlanner {
      */
     public static Plan set(ClusterPicture picture, String name, String option, String value) {
         if (option.equalsIgnoreCase(PASSWORD)) {
-            throw new RefusedException(PlanObstacle.SECRET_OPTION, option);
+            throw new RefusedException(PlanObstacle.SECRET_SETTING, option, "SENTINEL SET");
         }
         SentinelPlanner planner = new SentinelPlanner(picture);
         int all = planner.reports.all().size();

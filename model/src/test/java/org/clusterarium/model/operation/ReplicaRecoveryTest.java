@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.model.plan.Clusters.id;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -181,6 +182,15 @@ class ReplicaRecoveryTest {
         assertThat(RecoveryAdvisor.unlistedServers(begun, alone)).containsExactly(replica.address());
         assertThat(RecoveryAdvisor.unlistedServers(begun, pair)).isEmpty();
         assertThat(RecoveryAdvisor.unlistedServers(planned, alone)).isEmpty();
+    }
+
+    @Test
+    void anInterruptedRestoreHasLeftSomeOfItsKeys() {
+        Plan restore = plan(PlanKind.RESTORE, new PlanStep.RestoreData("/backup", 5, false, Optional.empty()));
+
+        assertThat(RecoveryAdvisor.advise(after(0, restore, BEFORE), views(BEFORE, 0, 1))
+                        .left())
+                .containsExactly(Reason.of(PlanObstacle.KEYS_IN_PART));
     }
 
     @Test

@@ -31,6 +31,7 @@ class RestorePlannerTest {
         return new RestoreFacts(
                 new BackupContent(
                         "/backup",
+                        "f00d",
                         5,
                         keys,
                         new TreeMap<>(modules),
@@ -60,7 +61,7 @@ class RestorePlannerTest {
         ClusterPicture cluster = cluster("redis_version:7.0.15\nmaxmemory:20000000\nused_memory:1000000\n");
         assertThat(RestorePlanner.plan(cluster, content(Map.of(9, 3L, 10, 2L), Map.of(), 1), 1, false)
                         .steps())
-                .containsExactly(new PlanStep.RestoreData("/backup", 5, false));
+                .containsExactly(new PlanStep.RestoreData("/backup", 5, false, Optional.of("f00d")));
     }
 
     @Test
@@ -88,7 +89,7 @@ class RestorePlannerTest {
 
         assertThat(RestorePlanner.plan(cluster("role:master\n"), told(backup, 14, "vectorset"), 1, false)
                         .steps())
-                .containsExactly(new PlanStep.RestoreData("/backup", 7, false));
+                .containsExactly(new PlanStep.RestoreData("/backup", 7, false, Optional.of("f00d")));
         assertRefused(cluster("redis_version:8.8.0\n"), told(backup, 13, "vectorset"), "RDB version 14");
         assertRefused(cluster("redis_version:8.8.0\n"), told(backup, 14), "vectorset (2)");
     }

@@ -16,6 +16,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.UserLogins;
+import org.clusterarium.model.check.WriteRights;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
@@ -392,7 +393,7 @@ class SentinelPlannerTest {
                 0,
                 Optional.empty(),
                 ServerState.ConfigAccess.NOT_FORBIDDEN,
-                new UserLogins(Map.of(), needsPassword, false)));
+                new UserLogins(Map.of(), needsPassword, false, WriteRights.UNKNOWN)));
         ClusterPicture picture = new ClusterPicture(
                 seen.topology(), seen.hosts(), Map.of(server(9), master), seen.figures(), seen.watching());
         return PlanPreview.of(

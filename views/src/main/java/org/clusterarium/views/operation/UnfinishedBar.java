@@ -108,8 +108,10 @@ final class UnfinishedBar extends VBox {
         if (recovery.isComplete()) {
             return words.get("left.complete");
         }
+        boolean hasBegunStep =
+                recovery.steps().stream().anyMatch(step -> step.verdict() == Recovery.StepAdvice.Verdict.TO_COMPLETE);
         return recovery.left().isEmpty()
-                ? words.get("left.clean")
+                ? words.get(hasBegunStep ? "left.begun" : "left.clean")
                 : words.get("left.shows", words.reasons(recovery.left()));
     }
 

@@ -107,6 +107,7 @@ final class RecoveryReport {
                 .anyMatch(what -> what != PlanObstacle.FORGOTTEN_ONLY
                         && what != PlanObstacle.STEPPED_DOWN
                         && what != PlanObstacle.TWO_MASTERS
+                        && what != PlanObstacle.KEYS_IN_PART
                         && what != PlanObstacle.WRITES_NOT_PAUSED
                         && what != PlanObstacle.STILL_NO_FAILOVER
                         && what != PlanObstacle.STILL_PINNED);

@@ -76,7 +76,9 @@ class UnseenOutagesTest {
         String[] byHand = {"--accept", "NoAutomaticFailover"};
         said(master, "ACL", "SETUSER", "shop", "on", ">secret", "+@all", "~*");
         assertThat(check(master, byHand)).as(commands.said()).isEqualTo(AT_RISK);
-        assertThat(commands.out()).contains("could not log in: shop").doesNotContain("secret");
+        assertThat(commands.out())
+                .contains("could not log in, or not write: shop")
+                .doesNotContain("secret");
 
         said(replica, "ACL", "SETUSER", "shop", "on", ">secret", "+@all", "~*");
         said(replica, "CONFIG", "SET", "min-replicas-to-write", "1");

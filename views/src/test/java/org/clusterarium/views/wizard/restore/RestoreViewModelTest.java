@@ -42,7 +42,8 @@ class RestoreViewModelTest {
         assertThat(bench.problem()).startsWith("withoutModules: ").contains("ReJSON-RL (7)");
 
         request.withoutModules().set(true);
-        assertThat(bench.plan().steps()).containsExactly(new PlanStep.RestoreData("/backups", 12_345, true));
+        assertThat(bench.plan().steps())
+                .containsExactly(new PlanStep.RestoreData("/backups", 12_345, true, Optional.of("f00d")));
 
         request.folder().set("/others");
         assertThat(bench.frame().currentPreview().get().draft()).isInstanceOf(WizardDraft.Missing.class);

@@ -377,7 +377,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
             }
             listeners.beforeOperating().run();
         } else if (work.isPresent() && work.get().isRunning()) {
-            throw new RefusedException(PlanObstacle.OPERATION_RUNS);
+            throw new RefusedException(PlanObstacle.UNDER_WAY);
         }
         gateway.switchTo(mode);
     }

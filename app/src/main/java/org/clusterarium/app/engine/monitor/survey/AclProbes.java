@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.model.check.WriteRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -21,9 +22,6 @@ import org.clusterarium.model.topology.NodeAddress;
 /** Asks a server whether its ACL refuses writes. All methods block, and return false or empty if the server does not tell. */
 public final class AclProbes {
     private static final WriteCommands NONE_KNOWN = new WriteCommands(new NodeReply.Nil());
-
-    /** Matches rules that name keys which the user may write. */
-    private static final Pattern WRITABLE_KEYS = Pattern.compile("(^| )(%R?WR?)?~");
 
     private static final String ENABLED = "user \\S+ (.* )?on .*";
     private static final Pattern READABLE_KEYS = Pattern.compile("(^| )(%W?RW?)?~");
@@ -69,7 +67,7 @@ public final class AclProbes {
 
     private Optional<Boolean> forbidsWrites(List<String> users) {
         List<String> withKeys =
-                users.stream().filter(WRITABLE_KEYS.asPredicate()).toList();
+                users.stream().filter(WriteRights.WRITABLE_KEYS.asPredicate()).toList();
         // the table of all commands is large, and most rules show without it that they permit writes
         if (withKeys.stream().anyMatch(NONE_KNOWN::mayBePermittedBy) || isFenced()) {
             return Optional.of(false);

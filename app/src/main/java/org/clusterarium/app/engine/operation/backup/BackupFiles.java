@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32;
 import org.clusterarium.app.engine.connect.DataSource;
 import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.app.engine.storage.OwnerOnly;
@@ -58,6 +60,8 @@ public final class BackupFiles {
     private static final Pattern DATA = Pattern.compile("redis-node-(.*)-(\\d{1,5})-([0-9a-f]{40})\\.rdb");
 
     private static final DateTimeFormatter TIME_IN_NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT);
+
+    private static final int FINGERPRINT_BYTES = 512;
 
     private final Path folder;
 
@@ -223,6 +227,19 @@ public final class BackupFiles {
             throw new RefusedException(PlanObstacle.BACKUP_ABSENT, folder);
         }
         return shards;
+    }
+
+    /** Tells backups apart without reading them. An RDB file begins with its time and its replication offset, and ends with its checksum. */
+    static String fingerprint(List<Shard> shards) throws IOException {
+        CRC32 sum = new CRC32();
+        for (Shard shard : shards) {
+            try (FileChannel file = FileChannel.open(shard.file())) {
+                for (long position : new long[] {0, Math.max(0, file.size() - FINGERPRINT_BYTES)}) {
+                    sum.update(Channels.newInputStream(file.position(position)).readNBytes(FINGERPRINT_BYTES));
+                }
+            }
+        }
+        return Long.toHexString(sum.getValue());
     }
 
     /** Refuses an {@code appendonlydir}, and the folder of a server that has one. Their RDB files lack the latest writes. */

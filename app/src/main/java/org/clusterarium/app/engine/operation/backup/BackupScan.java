@@ -52,16 +52,18 @@ public final class BackupScan {
     public static Result of(Path folder) throws IOException {
         BackupScan all = new BackupScan();
         long now = System.currentTimeMillis();
+        List<BackupFiles.Shard> shards = new BackupFiles(folder).shards();
+        String fingerprint = BackupFiles.fingerprint(shards);
         try (WorkerPool workers = new WorkerPool()) {
             List<Future<Shard>> scans = new ArrayList<>();
-            for (BackupFiles.Shard shard : new BackupFiles(folder).shards()) {
+            for (BackupFiles.Shard shard : shards) {
                 scans.add(workers.submit(() -> Shard.read(shard, now)));
             }
             for (Future<Shard> scan : scans) {
                 all.add(WorkerPool.result(scan));
             }
         }
-        return new Result(all.content(folder), all.expired);
+        return new Result(all.content(folder, fingerprint), all.expired);
     }
 
     /**
@@ -74,7 +76,7 @@ public final class BackupScan {
         try {
             BackupScan scan = new BackupScan();
             scan.add(Shard.read(file, SlotSet.ALL, System.currentTimeMillis()));
-            List<String> modules = scan.content(file).modulesWithout(NodeReaders.COMMAND_OF_TYPE.keySet());
+            List<String> modules = scan.content(file, "").modulesWithout(NodeReaders.COMMAND_OF_TYPE.keySet());
             return modules.isEmpty()
                     ? Verification.passed(PlanObstacle.CHECKED_BACKUP)
                     : Verification.unverified(PlanObstacle.BACKUP_HAS_MODULES, modules);
@@ -86,9 +88,9 @@ public final class BackupScan {
         }
     }
 
-    private BackupContent content(Path folder) {
+    private BackupContent content(Path folder, String fingerprint) {
         String place = folder.toAbsolutePath().normalize().toString();
-        return new BackupContent(place, keys, versions, modules, databases, memoryBytes, List.of(bytes));
+        return new BackupContent(place, fingerprint, keys, versions, modules, databases, memoryBytes, List.of(bytes));
     }
 
     /** Keys of a file that have not expired by now. */

@@ -115,6 +115,7 @@ public final class DataRestore {
                     }
                     continue;
                 }
+                requirePlannedBackup(shards);
                 cluster.loadFunctions(functions(shards), owners);
                 trouble = send(shards, wanted, owners);
             } catch (RefusedException refused) {
@@ -132,6 +133,13 @@ public final class DataRestore {
             }
         }
         return false;
+    }
+
+    /** A later backup can take the place of the planned one, above all while a restore is interrupted. */
+    private void requirePlannedBackup(List<BackupFiles.Shard> shards) throws IOException {
+        if (step.fingerprint().isPresent() && !step.fingerprint().get().equals(BackupFiles.fingerprint(shards))) {
+            throw new RefusedException(PlanObstacle.BACKUP_REPLACED, step.folder());
+        }
     }
 
     private long distinctKeys() {

@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.operation.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.clusterarium.app.engine.connect.DataSource;
 import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
@@ -53,7 +55,20 @@ class DataRestoreTest {
             admin.ask(source.address(), NodeCommand.of("DEBUG", "POPULATE", "" + KEYS, "key", "" + VALUE_BYTES));
             admin.download(source.address(), sink);
         }
-        step = new PlanStep.RestoreData(folder.toString(), KEYS, false);
+        String fingerprint = BackupScan.of(folder).content().fingerprint();
+        step = new PlanStep.RestoreData(folder.toString(), KEYS, false, Optional.of(fingerprint));
+    }
+
+    @Test
+    void aLaterBackupInTheSameFolderIsNotRestoredInPlaceOfThePlannedOne() throws IOException {
+        try (TestDeployment target = TestDeployment.cluster(MASTERS, 0)) {
+            NodeAddress first = target.addresses().getFirst();
+            try (OutputStream sink = Files.newOutputStream(folder.resolve("dump.rdb"))) {
+                admin.download(first, sink);
+            }
+
+            assertThatThrownBy(() -> restore(target, admin)).hasMessageContaining("holds another backup now");
+        }
     }
 
     @AfterEach

@@ -1,0 +1,36 @@
+package org.clusterarium.model.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.model.deployment.NodeReply;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WriteRightsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "~* &* +@all, ~* &* +@all -@write, true",
+        "~* &* +@all -flushall, ~* &* -@all +@read +@connection, true",
+        "~* -@all +@write, %R~* +@all, true",
+        "~* -@all +@read (~cart:* +@all), ~* -@all +@read, true",
+        "~* +@all, ~* +@all -flushall, false",
+        "~* +@all, ~* -@all +set, false",
+        "~* +@all, ~* +@all -@write (~cart:* +@write), false",
+        // Redis 6.0 spells -@all +@read like this
+        "~* -@all +@read +@hash +@bitmap +@geo -hset -setbit -geoadd, ~* -@all +@read, false"
+    })
+    void aUserIsRefusedOnlyIfItSurelyLosesTheRightToWrite(String atMaster, String atReplica, boolean isRefused) {
+        assertThat(logins(atMaster).refusedAt(logins(atReplica))).isEqualTo(isRefused ? List.of("app") : List.of());
+    }
+
+    private static UserLogins logins(String rules) {
+        NodeReply none = new NodeReply.Nil();
+        NodeReply list = new NodeReply.Array(List.of(NodeReply.Text.of("user app on nopass " + rules)));
+        Map<String, String> settings = new HashMap<>(ReplicaLogin.settings(List.of(none, none, none, list)));
+        settings.put(ConfigurationCheck.USERS, "app");
+        return UserLogins.of(settings);
+    }
+}
