@@ -3,6 +3,7 @@ package org.clusterarium.simulator.twin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -82,6 +83,10 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
         public boolean isMaster() {
             return master.equals(id);
         }
+
+        Member withEpoch(long epoch) {
+            return new Member(id, master, host, address, epoch, isDown, slots, name);
+        }
     }
 
     /** @throws IllegalArgumentException if the cluster cannot be simulated; the message is for people */
@@ -148,7 +153,19 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                 }
             }
         }
-        return new Twin(hosts, members, version(shown), settings).checkSize();
+        return new Twin(hosts, withDistinctEpochs(members), version(shown), settings).checkSize();
+    }
+
+    /** Logs do not tell the epochs of the masters. Equal ones would collide while the simulated fault is under way, and could keep a replica from winning. */
+    static List<Member> withDistinctEpochs(List<Member> members) {
+        long highest = members.stream().mapToLong(Member::configEpoch).max().orElse(0);
+        Set<Long> taken = new HashSet<>();
+        List<Member> distinct = new ArrayList<>();
+        for (Member member : members) {
+            boolean collides = !member.slots().isEmpty() && !taken.add(member.configEpoch());
+            distinct.add(collides ? member.withEpoch(++highest) : member);
+        }
+        return distinct;
     }
 
     private static Member member(

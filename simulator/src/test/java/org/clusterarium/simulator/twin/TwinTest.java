@@ -3,6 +3,7 @@ package org.clusterarium.simulator.twin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.forecast.Forecast;
@@ -14,6 +15,7 @@ import org.clusterarium.simulator.forecast.InjectedFault;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Twin.Member;
 import org.clusterarium.simulator.virtual.VirtualLab;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A copy of a cluster may be built otherwise than the cluster. */
@@ -70,6 +72,30 @@ class TwinTest {
                 .allSatisfy(replica -> assertThat(replica.host()).isNotEqualTo(hostOf(spread, replica)));
         assertThat(deathOfAHost(crowded()).notRecovered()).isEqualTo(3);
         assertThat(deathOfAHost(spread).notRecovered()).isZero();
+    }
+
+    /** The masters of a cluster that was read from logs all have epoch 0. */
+    @Test
+    @Tag("slow")
+    void equalEpochsDoNotKeepAReplicaFromTakingOver() {
+        List<Member> logged =
+                APART.members().stream().map(member -> member.withEpoch(0)).toList();
+
+        assertThat(unendingFailovers(logged)).isPositive();
+        assertThat(unendingFailovers(Twin.withDistinctEpochs(logged))).isZero();
+    }
+
+    /** Kills the master with the lowest id, which is the one that raises its epoch after a collision. */
+    private static long unendingFailovers(List<Member> members) {
+        Twin twin = new Twin(APART.hosts(), members, APART.answerAs(), Map.of(Twin.NODE_TIMEOUT, "7000"));
+        Member victim = members.stream()
+                .filter(Member::isMaster)
+                .min(Comparator.comparing(Member::id))
+                .orElseThrow();
+        InjectedFault death = new InjectedFault(List.of(victim.address().hostAndPort()), List.of());
+        try (Forecaster forecaster = new Forecaster(Scenario.of(twin, 1).withWrites(100), death, 40, news -> {})) {
+            return forecaster.await().notRecovered();
+        }
     }
 
     @Test
