@@ -48,11 +48,7 @@ public final class ReplicaLogin {
                         settings.put(SENT, password.isEmpty() ? WITHOUT_PASSWORD : user.orElse("") + "#" + password));
         List<NodeReply> rules = replies.get(3).items();
         if (!rules.isEmpty()) {
-            List<String> logins = new ArrayList<>();
-            rules.forEach(
-                    rule -> logins.addAll(logins(List.of(rule.text().orElse("").split(" ")))));
-            settings.put(ACCEPTED, String.join(" ", logins));
-            settings.putAll(WriteRights.settings(rules));
+            settings.putAll(ofUsers(rules));
         } else if (user.isEmpty()) {
             // before 6.0 there are no users, and no masteruser
             label(replies.get(2)).ifPresent(password -> settings.put(ACCEPTED, "#" + password));
@@ -60,6 +56,16 @@ public final class ReplicaLogin {
             // ACL LIST was denied, and the users may have more passwords than requirepass
             label(replies.get(2)).filter(password -> !password.isEmpty()).ifPresent(any -> settings.put(ACCEPTED, ANY));
         }
+        return settings;
+    }
+
+    /** The logins that a server accepts, and the rights of its users, as settings entries. {@code rules} are the lines of ACL LIST. */
+    public static Map<String, String> ofUsers(List<NodeReply> rules) {
+        List<String> logins = new ArrayList<>();
+        rules.forEach(
+                rule -> logins.addAll(logins(List.of(rule.text().orElse("").split(" ")))));
+        Map<String, String> settings = new HashMap<>(WriteRights.settings(rules));
+        settings.put(ACCEPTED, String.join(" ", logins));
         return settings;
     }
 

@@ -368,6 +368,15 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record SuccessorLacksUsers(NodeId replica, NodeId master, String users) implements Risk {}
 
+    /**
+     * A new master gets slots, but would refuse users that the old owner accepts.
+     *
+     * @param users their names, with commas between them
+     */
+    @WireName("TargetLacksUsers")
+    @Rated(Level.HIGH)
+    record TargetLacksUsers(NodeId target, NodeId source, String users) implements Risk {}
+
     /** A move to a lost target ends at its source. Clients no longer find the keys that only the target has. */
     @WireName("MovedKeysGivenUp")
     @Rated(Level.HIGH)

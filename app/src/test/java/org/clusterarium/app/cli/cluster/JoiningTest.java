@@ -125,6 +125,27 @@ class JoiningTest {
     }
 
     @Test
+    void thePreviewNamesUsersThatANewMasterWouldRefuse() {
+        List<NodeAddress> members = cluster().addresses();
+        members.forEach(member -> send(member, "ACL", "SETUSER", "shop", "on", ">secret", "+@all", "~*"));
+        NodeAddress newcomer = fresh();
+        String[] preview = {
+            "add-node", newcomer.hostAndPort(), members.getFirst().hostAndPort(), "--rebalance", "--dry-run"
+        };
+
+        run(preview);
+        assertThat(commands.said()).contains("or their right to write: shop");
+
+        send(newcomer, "ACL", "SETUSER", "shop", "on", ">secret", "+@all", "-@write", "~*");
+        run(preview);
+        assertThat(commands.said()).contains("or their right to write: shop");
+
+        send(newcomer, "ACL", "SETUSER", "shop", "+@write");
+        assertThat(run(preview)).as(commands.said()).isZero();
+        assertThat(commands.said()).doesNotContain("locked out");
+    }
+
+    @Test
     void nodesOfSeveralClustersAreRefusedBeforeAnythingChanges() {
         String ours = cluster().addresses().get(0).hostAndPort();
         String theirs = cluster().addresses().get(0).hostAndPort();

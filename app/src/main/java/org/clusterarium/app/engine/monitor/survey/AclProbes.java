@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.monitor.survey;
 
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.model.check.ConfigurationCheck;
+import org.clusterarium.model.check.ReplicaLogin;
+import org.clusterarium.model.check.UserLogins;
 import org.clusterarium.model.check.WriteRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -113,6 +117,21 @@ public final class AclProbes {
         return Stream.of(user.split(" ", -1))
                 .filter(rule -> rule.startsWith("+") || rule.startsWith("-"))
                 .toList();
+    }
+
+    /** The users that clients can log in as; {@link UserLogins#UNKNOWN} if the server does not list them. */
+    public UserLogins logins() {
+        NodeReply rules = ask(NodeCommand.of("ACL", "LIST"));
+        Set<String> unusable = unusableUsers(rules);
+        String users = rules.items().stream()
+                .flatMap(line -> line.text().stream())
+                .filter(line -> line.startsWith("user "))
+                .map(line -> line.split(" ", 3)[1])
+                .filter(user -> !unusable.contains(user) && !MigrationUsers.contains(user))
+                .collect(Collectors.joining(" "));
+        Map<String, String> settings = new HashMap<>(ReplicaLogin.ofUsers(rules.items()));
+        settings.put(ConfigurationCheck.USERS, users);
+        return users.isEmpty() ? UserLogins.UNKNOWN : UserLogins.of(settings);
     }
 
     /** The commands that write on this server; empty if it does not list them. */

@@ -13,6 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.clusterarium.app.engine.monitor.survey.AclProbes;
 import org.clusterarium.app.engine.operation.BlockingGateway;
 import org.clusterarium.app.engine.operation.KeyWeights;
 import org.clusterarium.app.engine.operation.KeyWeights.ScanPace;
@@ -20,6 +21,7 @@ import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
 import org.clusterarium.app.engine.operation.step.StepContext;
+import org.clusterarium.model.check.UserLogins;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
@@ -140,6 +142,7 @@ public final class MoveRisks {
                 .distinct()
                 .forEach(risks::add);
         replicaWaitRisk(now).ifPresent(risks::add);
+        lockOutRisk(now).ifPresent(risks::add);
         Rights.slowerMoveRisk(context).ifPresent(risks::add);
         Map<NodeId, SlotSet> migrated =
                 slots(move -> usesMigrate(move) && capabilities.hasRoomForBigKeys(move.source()));
@@ -168,6 +171,23 @@ public final class MoveRisks {
             risks.add(new Risk.KeysUnseen(seen, total));
         }
         return new MoveContents(figures(found.values()), risks);
+    }
+
+    /** Finds users that a new master would refuse. No survey has seen that server, so no finding names them. */
+    private Optional<Risk> lockOutRisk(ClusterTopology now) {
+        return plan.moves().stream()
+                .filter(move -> now.node(move.target()).isEmpty())
+                .findFirst()
+                .flatMap(move -> Optional.of(logins(move.source()).refusedAt(logins(move.target())))
+                        .filter(users -> !users.isEmpty())
+                        .map(users ->
+                                new Risk.TargetLacksUsers(move.target(), move.source(), String.join(", ", users))));
+    }
+
+    private UserLogins logins(NodeId node) {
+        return plan.node(node)
+                .map(planned -> new AclProbes(context.gateway(), planned.address()).logins())
+                .orElse(UserLogins.UNKNOWN);
     }
 
     private static SlotFigures figures(Collection<KeyWeights.Weights> found) {

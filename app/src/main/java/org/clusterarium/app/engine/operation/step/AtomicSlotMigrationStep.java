@@ -278,6 +278,10 @@ final class AtomicSlotMigrationStep implements Step {
                         .toList());
         if (theirs.filter(ServerTask::isUnreadable).isPresent()) {
             throw new RefusedException(PlanObstacle.MIGRATION_UNREADABLE, words);
+        } else if (ours.message().contains("NOAUTH") || ours.message().contains("WRONGPASS")) {
+            // the servers log in to each other as replicas do, which their message does not say
+            Reason login = Reason.of(PlanObstacle.LOGS_IN_OTHERWISE, move.otherNode());
+            throw new RefusedException(PlanObstacle.SAID, List.of(words, login));
         } else if (words.all()
                 .noneMatch(one -> one.what() == PlanObstacle.SAID && AtomicMove.isTransient(one.text()))) {
             throw new RefusedException(words);
