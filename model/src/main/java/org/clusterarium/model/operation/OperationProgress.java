@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.ClusterTopology;
  * @param doneSlots slots moved so far, including those found already moved
  * @param allSlots total slots to move
  * @param slotsByStep slots moved so far by steps that may be unfinished, by step number
- * @param movedKeys since it was started or resumed
+ * @param movedKeys since it was started or resumed; 0 if a failure has made the number unknown
  * @param travelling estimated progress of unfinished atomic migrations, in slots; 0 if nothing is estimated
  * @param elapsedMillis since it was started or resumed, without pauses
  * @param remainingMillis estimated time left; empty while unknown

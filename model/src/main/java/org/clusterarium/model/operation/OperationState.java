@@ -170,6 +170,12 @@ public final class OperationState {
         return results().stream().anyMatch(result -> result.what().what() == PlanObstacle.CHECK_TARGET_RESTARTED);
     }
 
+    /** Whether a server has failed whose keys were counted. An atomic migration counts its keys at the target, and would report too few. */
+    public boolean mayMiscountKeys() {
+        return hasRestartedMaster()
+                || unverifiedReasons().stream().anyMatch(doubt -> doubt.what() == PlanObstacle.CHECK_UNANSWERED);
+    }
+
     /** The results of all checks. Of a check that was repeated, only the later one counts. */
     private List<Verification> results() {
         List<OperationEvent.Verified> all = new ArrayList<>();

@@ -108,9 +108,12 @@ final class FleetWords {
         }
         long watched = kept.stream().mapToLong(FleetRow::watchedMicros).max().orElseThrow();
         long missedHours = (Period.DAY - watched) / Period.HOUR;
-        return missedHours == 0
+        String summary = missedHours == 0
                 ? isCalm ? texts.get("night.calm") : ""
                 : texts.get(isCalm ? "night.calmGap" : "night.gap", missedHours);
+        return rows.stream().allMatch(FleetRow::isWatched)
+                ? summary
+                : texts.get("night.closed", summary).strip();
     }
 
     private Stream<String> counted(String state, long count) {

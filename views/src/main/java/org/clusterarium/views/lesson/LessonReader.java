@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -79,6 +80,7 @@ public final class LessonReader {
     private String title = "";
     private String page = "";
     private int settingsLine = 1;
+    private final Map<String, Integer> lineOfSetting = new HashMap<>();
 
     private LessonReader(String text, LessonImages folder) {
         images = new ImageEmbedder(folder);
@@ -161,6 +163,7 @@ public final class LessonReader {
                             span.getLineIndex() + 1, Mistake.UNKNOWN_WORD, name, String.join(", ", SETTINGS));
                 }
                 settings.put(name, line.substring(colon + 1).strip());
+                lineOfSetting.put(name, span.getLineIndex() + 1);
             }
         }
     }
@@ -204,7 +207,9 @@ public final class LessonReader {
             case "cluster" -> NewLab.Kind.CLUSTER;
             case "sentinel" -> NewLab.Kind.SENTINELS;
             case "servers" -> NewLab.Kind.SERVERS;
-            default -> throw new ExperimentProblem(settingsLine, Mistake.UNKNOWN_LAB, wanted);
+            default ->
+                throw new ExperimentProblem(
+                        lineOfSetting.getOrDefault("lab", settingsLine), Mistake.UNKNOWN_LAB, wanted);
         };
         NewLab usual = kind.defaults();
         return new NewLab(
@@ -225,7 +230,8 @@ public final class LessonReader {
     private int number(String name, int otherwise) {
         String value = settings.getOrDefault(name, Integer.toString(otherwise));
         if (!value.matches("[0-9]{1,7}")) {
-            throw new ExperimentProblem(settingsLine, Mistake.SETTING_NO_NUMBER, name, value);
+            throw new ExperimentProblem(
+                    lineOfSetting.getOrDefault(name, settingsLine), Mistake.SETTING_NO_NUMBER, name, value);
         }
         return Integer.parseInt(value);
     }

@@ -193,16 +193,16 @@ public final class LessonViewModel {
                 && !(beside.get() && moment.hasYetToShow(run.endMicros().orElse(0)));
     }
 
-    /** @param pages 1 for the next page, -1 for the one before. Does nothing while an experiment runs */
+    /** @param pages 1 for the next page, -1 for the one before. Does nothing while an experiment runs, or if there is no such page */
     public void turnPage(int pages) {
-        if (isRunning()) {
+        int last = lesson.get().map(given -> given.pages().size() - 1).orElse(0);
+        int next = Math.clamp(page.get() + pages, 0, last);
+        if (isRunning() || next == page.get()) {
             return;
         }
         problem.set("");
         attempt = Optional.empty();
-        lesson.get()
-                .ifPresent(given ->
-                        page.set(Math.clamp(page.get() + pages, 0, given.pages().size() - 1)));
+        page.set(next);
         changed();
     }
 

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.BusMessageType;
@@ -62,7 +63,7 @@ public final class MetricsViewModel {
         }
     }
 
-    private static ChartData gather(Timeline timeline, long now) {
+    private ChartData gather(Timeline timeline, long now) {
         long to = Math.max(now, Math.min(timeline.endMicros(), now + AHEAD_MICROS));
         long from = Math.min(to - SHORTEST_MICROS, Math.max(to - SPAN_MICROS, timeline.startMicros()));
         List<Point> ops = new ArrayList<>();
@@ -76,7 +77,15 @@ public final class MetricsViewModel {
             memory.add(new Point(snapshot.timeMicros(), sum(snapshot, NodeStatus::usedMemoryBytes)));
             largestLag(snapshot).ifPresent(bytes -> lag.add(new Point(snapshot.timeMicros(), bytes)));
         }
-        return new ChartData(from, to, now, faults(timeline, from, to), ops, messages(timeline, from, to), lag, memory);
+        return new ChartData(
+                from,
+                to,
+                now,
+                faults(timeline, from, to),
+                ops,
+                messages(timeline, from, to, isInferred()),
+                lag,
+                memory);
     }
 
     /** Whether one of the first polls lacks answers, because the connections were still being opened. Its sums would show a rise that never happened. */
@@ -107,8 +116,20 @@ public final class MetricsViewModel {
                 .toList();
     }
 
-    /** Every full second of the window for every type seen in it: a second without a message is a zero, unless no poll was near it. */
-    private static Map<BusMessageType, List<Point>> messages(Timeline timeline, long from, long to) {
+    private boolean isInferred() {
+        return moment.deployment()
+                .get()
+                .filter(shown -> shown.kind() == DeploymentKind.REMOTE)
+                .isPresent();
+    }
+
+    /**
+     * Every full second of the window for every type seen in it: a second without a message is a zero, unless no poll was near it.
+     *
+     * @param isInferred whether the messages are inferred from polls. A poll shows only the last ping to each node, so seconds with rare polls are left out
+     */
+    private static Map<BusMessageType, List<Point>> messages(
+            Timeline timeline, long from, long to, boolean isInferred) {
         long firstSecond = Math.max(from, timeline.startMicros()) / SECOND_MICROS + 1;
         long endSecond = to / SECOND_MICROS;
         Map<Long, TrafficCount> bySecond = new TreeMap<>();
@@ -120,6 +141,12 @@ public final class MetricsViewModel {
         for (long second = firstSecond; second < endSecond; second++) {
             long micros = second * SECOND_MICROS;
             TrafficCount count = bySecond.get(micros);
+            if (isInferred
+                    && timeline.snapshots(micros - 3 * SECOND_MICROS, micros + 2 * SECOND_MICROS)
+                                    .size()
+                            < 2) {
+                continue;
+            }
             if (count != null
                     || !timeline.snapshots(micros - SECOND_MICROS / 2, micros + 3 * SECOND_MICROS / 2)
                             .isEmpty()) {

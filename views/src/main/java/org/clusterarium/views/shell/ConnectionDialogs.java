@@ -10,6 +10,7 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.wizard.connect.ConnectView;
 import org.clusterarium.views.wizard.connect.ConnectViewModel;
 import org.clusterarium.views.wizard.connect.ModeSwitchView;
@@ -39,7 +40,11 @@ final class ConnectionDialogs extends StackPane {
         texts = Messages.of(ConnectView.class, "Connect", language);
         modeSwitch = new ModeSwitchViewModel(language);
         modeSwitch.setOnTyped(window.operations()::nameWasTyped);
-        newLab = new NewLabViewModel(window::start);
+        newLab = new NewLabViewModel(lab -> {
+            // a new lab has nothing to show on the other pages yet
+            window.navigation().tab().set(Place.LIVE);
+            window.start(lab);
+        });
         setPickOnBounds(false);
         Subscription problems = modeSwitch
                 .problem()

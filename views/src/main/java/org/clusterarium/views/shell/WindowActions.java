@@ -246,9 +246,17 @@ final class WindowActions {
         window.moment().play(speed);
     }
 
+    /** A presentation has room only for the picture, so it ends. */
+    private void showAllDeployments() {
+        if (window.presenting().get()) {
+            window.togglePresentation();
+        }
+        window.show(new Page.All());
+    }
+
     private void addViews(ViewAccess view) {
         registry.add("palette", "Shortcut+K F1", view::openPalette);
-        registry.add("fleet", "Shortcut+0", () -> window.show(new Page.All()));
+        registry.add("fleet", "Shortcut+0", this::showAllDeployments);
         registry.add("nextRegion", "F6", () -> view.toRegion(1));
         registry.add("previousRegion", "Shift+F6", () -> view.toRegion(-1));
         registry.add("present", Shortcuts.choose("F11", "Shortcut+Shift+Enter F11"), window::togglePresentation);

@@ -315,10 +315,16 @@ public final class WizardView extends StackPane {
                         && ButtonBar.getButtonData(button) == ButtonBar.ButtonData.CANCEL_CLOSE
                         && hasVanished(before);
                 if (isVisible() && owner != null && (isPassedOn || !TabStops.isWithin(this, owner))) {
-                    Platform.runLater(() -> form.ifPresentOrElse(FormPane::focusFirst, box::requestFocus));
+                    Platform.runLater(this::takeFocus);
                 }
             }));
         }
+    }
+
+    /** A page may have no field. The dialog itself then keeps the focus, so that Esc reaches it. */
+    private void takeFocus() {
+        box.requestFocus();
+        form.ifPresent(FormPane::focusFirst);
     }
 
     private static boolean hasVanished(@Nullable Node field) {

@@ -179,6 +179,11 @@ class FleetViewModelTest {
         remember(lastHours(24), List.of());
         assertThat(words.lastDaySummary(fleet.rows().get(), true)).isEqualTo("No incident in the last 24 hours.");
         assertThat(words.lastDaySummary(fleet.rows().get(), false)).isEmpty();
+
+        List<FleetRow> withClosed = new ArrayList<>(fleet.rows().get());
+        withClosed.add(
+                new FleetRow("billing", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), 0));
+        assertThat(words.lastDaySummary(withClosed, true)).endsWith("not connected are not counted.");
     }
 
     @Test

@@ -66,7 +66,7 @@ class LessonReaderTest {
         assertProblem(LESSON.replace("[( )] Nobody", "[(X)] Nobody"), 13);
         assertProblem(LESSON.replace("[(X)] A replica", "A replica"), 14);
         assertProblem(LESSON.replace("# Power", "Power"), 1);
-        assertProblem(LESSON.replace("hosts: 4", "hosts: four"), 1);
+        assertProblem(LESSON.replace("hosts: 4", "hosts: four"), 5);
     }
 
     private static void assertProblem(String text, int line) {

@@ -166,6 +166,17 @@ class LessonViewModelTest {
     }
 
     @Test
+    void anErrorStaysIfThereIsNoPageToTurnTo() {
+        lesson.open(LessonCatalog.lesson("split-brain", Locale.ENGLISH));
+        lesson.turnPage(Integer.MAX_VALUE);
+        lesson.showProblem("No host of this lab: host09");
+
+        lesson.turnPage(1);
+
+        assertThat(lesson.problem().get()).contains("host09");
+    }
+
+    @Test
     void aRemoteLeadsPastAnExperimentThatFails() {
         // this lab has no terminal, so the command of the experiment fails
         lesson.open(LessonCatalog.lesson("split-brain", Locale.ENGLISH));

@@ -275,12 +275,8 @@ final class OperationReport implements OperationListener {
         return state.phase() == OperationPhase.DONE && !state.isPartialRollback();
     }
 
-    /** An atomic migration counts its keys at the target, so a target that has failed gives too few. */
     private boolean knowsMovedKeys(OperationState state) {
-        return !spansFailover
-                && !state.isOutdated()
-                && !state.hasRestartedMaster()
-                && state.unverifiedReasons().stream().noneMatch(doubt -> doubt.what() == PlanObstacle.CHECK_UNANSWERED);
+        return !spansFailover && !state.isOutdated() && !state.mayMiscountKeys();
     }
 
     private static String mark(OperationState state, boolean hasStrayKeys) {

@@ -39,7 +39,7 @@ public final class ProcessLock implements AutoCloseable {
     }
 
     /** @throws IOException if another process has it, or it cannot be written */
-    public static ProcessLock take(Path journal) throws IOException {
+    public static synchronized ProcessLock take(Path journal) throws IOException {
         Path file = fileOf(journal);
         if (!HELD_BY_THIS_PROCESS.add(file)) {
             throw inUse(journal, THIS_PROGRAM);
@@ -92,7 +92,8 @@ public final class ProcessLock implements AutoCloseable {
     }
 
     /** Describes the process that holds the lock, so that the user can find it; empty if the lock is free. */
-    public static Optional<String> holder(Path journal) throws IOException {
+    public static synchronized Optional<String> holder(Path journal) throws IOException {
+        // synchronized, because another thread must not meet the lock that this look takes for a moment
         if (!Files.exists(fileOf(journal))) {
             return Optional.empty();
         }

@@ -8,6 +8,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.clusterarium.app.engine.operation.run.JournalFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +35,28 @@ class ProcessLockTest {
                 .redirectErrorStream(true)
                 .start();
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aLookAtTheLockDoesNotKeepAnotherThreadFromTakingIt() throws IOException {
+        Path journal = Files.writeString(folder.resolve("1.journal"), "a line\n");
+        AtomicBoolean isOver = new AtomicBoolean();
+        try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+            Future<?> looks = thread.submit(() -> {
+                while (!isOver.get()) {
+                    ProcessLock.holder(journal);
+                }
+                return null;
+            });
+            try {
+                for (int i = 0; i < 500; i++) {
+                    ProcessLock.take(journal).close();
+                }
+                assertThat(looks).isNotDone();
+            } finally {
+                isOver.set(true);
+            }
+        }
     }
 
     @Test

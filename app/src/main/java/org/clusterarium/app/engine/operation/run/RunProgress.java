@@ -45,6 +45,7 @@ final class RunProgress implements OperationListener {
 
     private volatile boolean isAttemptRunning;
     private volatile boolean byServers;
+    private volatile boolean spansFailover;
     private volatile long runningSinceNanos;
     private volatile long lastMoveNanos;
     private volatile long lastSlotNanos;
@@ -77,6 +78,7 @@ final class RunProgress implements OperationListener {
     void carryOver() {
         Progress last = latest;
         earlier = last == null ? null : withEarlier(last);
+        spansFailover = true;
     }
 
     /** An attempt begins. */
@@ -179,7 +181,9 @@ final class RunProgress implements OperationListener {
                     problem);
         }
         int done = Math.min(all, last.slots() + last.foundSlots());
-        long keys = past.keys() + (isRunning ? last.keys() : 0);
+        // servers that move slots themselves report no keys if they fail
+        boolean isMiscounted = byServers && (spansFailover || now.mayMiscountKeys());
+        long keys = isMiscounted ? 0 : past.keys() + (isRunning ? last.keys() : 0);
         boolean isStalled = isRunning
                 && (done > 0 || isMoving(last))
                 && done < all
