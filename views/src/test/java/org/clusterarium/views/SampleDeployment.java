@@ -56,6 +56,7 @@ public final class SampleDeployment implements Deployment, Lab {
     private Optional<Operations> operations = Optional.empty();
     private Optional<SlotGauge> gauge = Optional.empty();
     private Optional<NodeGauge> nodeGauge = Optional.empty();
+    private DeploymentKind kind = DeploymentKind.EMBEDDED_LAB;
     private long now;
 
     /** A sample whose clock stands at a moment, e.g. {@link #PROMOTION}. */
@@ -65,6 +66,10 @@ public final class SampleDeployment implements Deployment, Lab {
 
     private static NodeId id(int number) {
         return new NodeId(String.format("%02x", 0xa0 + number).repeat(NodeId.LENGTH / 2));
+    }
+
+    public void setKind(DeploymentKind other) {
+        kind = other;
     }
 
     public void setNow(long micros) {
@@ -125,7 +130,7 @@ public final class SampleDeployment implements Deployment, Lab {
 
     @Override
     public DeploymentKind kind() {
-        return DeploymentKind.EMBEDDED_LAB;
+        return kind;
     }
 
     @Override

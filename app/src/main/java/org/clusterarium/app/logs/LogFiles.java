@@ -23,14 +23,16 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.clusterarium.model.serverlog.LogFile;
+import org.clusterarium.model.serverlog.LogGap;
+import org.clusterarium.model.text.Failures;
 
 /**
  * Log files of servers, read from disk: plain or compressed, single or in folders.
  *
  * @param files the files that have at least one line from a server
- * @param complaints messages about files that are damaged, unreadable or left out
+ * @param complaints the files that are damaged, unreadable or left out
  */
-public record LogFiles(List<LogFile> files, List<String> complaints) {
+public record LogFiles(List<LogFile> files, List<LogGap> complaints) {
     private static final int GZIP_MAGIC = 0x1f8b;
 
     public LogFiles {
@@ -39,7 +41,7 @@ public record LogFiles(List<LogFile> files, List<String> complaints) {
     }
 
     /** What was read of a file, and what is wrong with it. */
-    private record Outcome(LogFile file, List<String> complaints) {}
+    private record Outcome(LogFile file, List<LogGap> complaints) {}
 
     /**
      * Reads these files, and all files in these folders.
@@ -47,15 +49,15 @@ public record LogFiles(List<LogFile> files, List<String> complaints) {
      * @param zone the time zone for servers that do not log theirs
      */
     public static LogFiles read(List<Path> paths, ZoneId zone) {
-        List<String> complaints = new ArrayList<>();
+        List<LogGap> complaints = new ArrayList<>();
         List<Path> all = new ArrayList<>();
         for (Path path : paths) {
             try (Stream<Path> inside = Files.walk(path)) {
                 inside.filter(Files::isRegularFile).sorted().forEach(all::add);
             } catch (NoSuchFileException e) {
-                complaints.add(path + " does not exist.");
+                complaints.add(new LogGap.FileMissing(path.toString()));
             } catch (IOException | UncheckedIOException e) {
-                complaints.add(path + " cannot be read: " + e.getMessage());
+                complaints.add(new LogGap.FileUnreadable(path.toString(), Failures.message(e)));
             }
         }
         List<Outcome> read = all.parallelStream().map(path -> read(path, zone)).toList();
@@ -71,7 +73,7 @@ public record LogFiles(List<LogFile> files, List<String> complaints) {
     private static Outcome read(Path path, ZoneId zone) {
         LogFile file = new LogFile(
                 path.toString(), zone, Instant.ofEpochMilli(path.toFile().lastModified()));
-        List<String> complaints = new ArrayList<>();
+        List<LogGap> complaints = new ArrayList<>();
         JsonLine json = new JsonLine();
         try (InputStream raw = new BufferedInputStream(Files.newInputStream(path));
                 BufferedReader lines =
@@ -81,12 +83,12 @@ public record LogFiles(List<LogFile> files, List<String> complaints) {
                 file.add(line.startsWith("{") && !line.startsWith("{\"pid\":") ? json.plain(line) : line);
             }
         } catch (EOFException | ZipException e) {
-            complaints.add(path + " is damaged or ends too early. What comes before is used.");
+            complaints.add(new LogGap.FileDamaged(path.toString()));
         } catch (IOException e) {
-            complaints.add(path + " cannot be read: " + e.getMessage());
+            complaints.add(new LogGap.FileUnreadable(path.toString(), Failures.message(e)));
         }
         if (file.isForeign() && complaints.isEmpty()) {
-            complaints.add(path + " has no line that a Redis or Valkey server wrote. It is left out.");
+            complaints.add(new LogGap.FileForeign(path.toString()));
         }
         return new Outcome(file, complaints);
     }

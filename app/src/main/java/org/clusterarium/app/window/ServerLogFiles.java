@@ -15,6 +15,7 @@ import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.LogReplay;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
+import org.clusterarium.views.words.LogGapWords;
 
 /** Log files of servers, chosen or dropped onto the window: the window replays their last failover. */
 final class ServerLogFiles extends WindowFiles {
@@ -42,13 +43,15 @@ final class ServerLogFiles extends WindowFiles {
         }
         tell(Notice.Severity.INFO, text(FileKind.LOG, "reading"));
         Path first = files.getFirst().toAbsolutePath().normalize();
+        LogGapWords words = new LogGapWords(window.language().get(), ZoneId.systemDefault());
         load(FileKind.LOG, first, any -> {
             LogFiles read = LogFiles.read(files, ZoneId.systemDefault());
+            List<String> complaints = read.complaints().stream().map(words::of).toList();
             if (read.files().isEmpty()) {
-                throw new IOException(read.complaints().stream().findFirst().orElse(text(FileKind.LOG, "none")));
+                throw new IOException(complaints.stream().findFirst().orElse(text(FileKind.LOG, "none")));
             }
             LogReport report = LogReading.read(String.valueOf(first.getFileName()), read.files());
-            window.onWindowThread(() -> new LogReplay(window, report).show(read.complaints()));
+            window.onWindowThread(() -> new LogReplay(window, report).show(complaints));
         });
     }
 }

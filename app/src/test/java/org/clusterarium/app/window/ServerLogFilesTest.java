@@ -68,7 +68,7 @@ class ServerLogFilesTest {
         window.droppedFiles().get().orElseThrow().accept(List.of(files));
         while (window.notice()
                 .get()
-                .filter(notice -> !notice.text().startsWith("Reading"))
+                .filter(notice -> !notice.text().matches("(Reading|正在读取).*"))
                 .isEmpty()) {
             Objects.requireNonNull(tasks.poll(30, TimeUnit.SECONDS), "a task for the window")
                     .run();
@@ -128,6 +128,15 @@ class ServerLogFilesTest {
         assertThat(window.moment().snapshot().get().nodes().values())
                 .isNotEmpty()
                 .noneMatch(NodeStatus::hasFigures);
+    }
+
+    @Test
+    void aFileThatIsLeftOutIsNamedInTheLanguageOfTheWindow(@TempDir Path folder) throws Exception {
+        window.language().set(Locale.SIMPLIFIED_CHINESE);
+
+        Notice notice = drop(LOGS.resolve("redis-8.0"), Files.writeString(folder.resolve("shopping.txt"), "milk\n"));
+
+        assertThat(notice.text()).contains("shopping.txt 中没有");
     }
 
     @Test

@@ -16,8 +16,13 @@ import org.clusterarium.model.deployment.SecretLabels;
  * Whether a server could log in to another one as its replica. A wrong {@code masterauth} shows only when the replica connects again.
  *
  * <p>A login is written {@code user#password}, with a {@linkplain SecretLabels label} for the password. The user is empty without {@code masteruser}.
+ *
+ * @param sent the login that the server sends to a master; empty if unknown
+ * @param accepted the logins that it accepts, with spaces between them; empty if unknown
  */
-public final class ReplicaLogin {
+public record ReplicaLogin(Optional<String> sent, Optional<String> accepted) {
+    public static final ReplicaLogin UNKNOWN = new ReplicaLogin(Optional.empty(), Optional.empty());
+
     /** The commands to send to each server. All replies must come through one gateway, so that their password labels can be compared. */
     public static final List<NodeCommand> COMMANDS = List.of(
             NodeCommand.of("CONFIG", "GET", "masterauth"),
@@ -30,7 +35,10 @@ public final class ReplicaLogin {
     private static final String WITHOUT_PASSWORD = "#";
     static final String ANY = "*";
 
-    private ReplicaLogin() {}
+    /** Reads the entries of {@link #settings} among the settings of a server. */
+    public static ReplicaLogin of(Map<String, String> settings) {
+        return new ReplicaLogin(Optional.ofNullable(settings.get(SENT)), Optional.ofNullable(settings.get(ACCEPTED)));
+    }
 
     /**
      * The login that a server sends and the logins it accepts, as settings entries. Unknown values are absent.
@@ -93,22 +101,24 @@ public final class ReplicaLogin {
                 .toList();
     }
 
-    /** Whether the master would refuse the replica's login; false if unknown. Both maps contain the entries of {@link #settings}. */
-    public static boolean isRefused(Map<String, String> replica, Map<String, String> master) {
-        String login = replica.get(SENT);
-        String accepted = master.get(ACCEPTED);
-        if (login == null || accepted == null) {
+    /** Whether that master would refuse this server's login; false if unknown. */
+    public boolean isRefusedBy(ReplicaLogin master) {
+        return sent.filter(master::refuses).isPresent();
+    }
+
+    /** Whether this server refuses a client that does not log in; false if unknown. */
+    boolean needsPassword() {
+        return refuses(WITHOUT_PASSWORD);
+    }
+
+    private boolean refuses(String login) {
+        if (accepted.isEmpty()) {
             return false;
-        } else if (accepted.equals(ANY)) {
+        } else if (accepted.get().equals(ANY)) {
             return login.equals(WITHOUT_PASSWORD);
         }
         String anyPassword = login.substring(0, login.lastIndexOf('#') + 1) + ANY;
-        return Stream.of(accepted.split(" ")).noneMatch(one -> one.equals(login) || one.equals(anyPassword));
-    }
-
-    /** Whether a server refuses a client that does not log in; false if unknown. */
-    static boolean needsPassword(Map<String, String> settings) {
-        return isRefused(Map.of(SENT, WITHOUT_PASSWORD), settings);
+        return Stream.of(accepted.get().split(" ")).noneMatch(one -> one.equals(login) || one.equals(anyPassword));
     }
 
     /** The labels of the passwords that a server accepts for a user, or {@link #ANY}; none if they are unknown. */

@@ -47,9 +47,10 @@ public final class ReplicaSettingCheck {
     /** Checks that each server of a shard could log in to each other one. After failovers, any of them may be the master. */
     private void checkLogins(List<NodeId> shard) {
         for (NodeId node : shard) {
+            ReplicaLogin login = ReplicaLogin.of(observation.settingsOf(node));
             List<NodeId> refusing = shard.stream()
-                    .filter(other -> !other.equals(node)
-                            && ReplicaLogin.isRefused(observation.settingsOf(node), observation.settingsOf(other)))
+                    .filter(other ->
+                            !other.equals(node) && login.isRefusedBy(ReplicaLogin.of(observation.settingsOf(other))))
                     .toList();
             if (!refusing.isEmpty()) {
                 findings.add(new ReplicationFinding.ReplicaLoginRefused(node, refusing));

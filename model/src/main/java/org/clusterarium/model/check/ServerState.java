@@ -50,6 +50,7 @@ public record ServerState(
      * @param repeatedImport a slot migration to this server that keeps failing
      * @param config whether this user can run CONFIG
      * @param logins of the users that clients can log in as
+     * @param replicaLogin of the server itself at a master
      */
     public record Probes(
             long maxMemoryBytes,
@@ -59,7 +60,8 @@ public record ServerState(
             long hiddenKeys,
             Optional<RepeatedImport> repeatedImport,
             ConfigAccess config,
-            UserLogins logins) {
+            UserLogins logins,
+            ReplicaLogin replicaLogin) {
         public Probes {
             obstacles = Set.copyOf(obstacles);
         }
@@ -100,6 +102,10 @@ public record ServerState(
 
     public UserLogins logins() {
         return probes.map(Probes::logins).orElse(UserLogins.UNKNOWN);
+    }
+
+    public ReplicaLogin replicaLogin() {
+        return probes.map(Probes::replicaLogin).orElse(ReplicaLogin.UNKNOWN);
     }
 
     /** The state of a server that has only answered INFO. */

@@ -30,7 +30,7 @@ public record UserLogins(
                         .flatMap(names -> Stream.of(names.split(" ")))
                         .distinct()
                         .collect(Collectors.toMap(user -> user, user -> ReplicaLogin.passwordsOf(user, settings))),
-                ReplicaLogin.needsPassword(settings),
+                ReplicaLogin.of(settings).needsPassword(),
                 settings.containsKey(WriteCheck.READ_ONLY_AND_WRITTEN),
                 WriteRights.of(settings));
     }

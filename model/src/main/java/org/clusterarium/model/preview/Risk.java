@@ -368,6 +368,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record SuccessorLacksUsers(NodeId replica, NodeId master, String users) implements Risk {}
 
+    /** The old master could not log in to its successor, so it would copy nothing. A planned failover is refused while that lasts. */
+    @WireName("OldMasterLockedOut")
+    @Rated(Level.HIGH)
+    record OldMasterLockedOut(NodeId master, NodeId replica) implements Risk {}
+
     /**
      * A new master gets slots, but would refuse users that the old owner accepts.
      *

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.FailoverMode;
@@ -14,9 +15,18 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
-/** What a replica may lack when it replaces a master that does not answer. */
+/** What can go wrong between a replica and the master that it replaces. */
 record SuccessorRisks(ClusterPicture picture, NodeId master, NodeId replica) {
     List<Risk> assess(FailoverMode mode) {
+        ReplicaLogin login = picture.factsOf(master).replicaLogin();
+        return mode == FailoverMode.ORDERLY
+                        && login.isRefusedBy(picture.factsOf(replica).replicaLogin())
+                ? List.of(new Risk.OldMasterLockedOut(master, replica))
+                : ofSilentMaster(mode);
+    }
+
+    /** What the replica may lack if its master does not answer. */
+    private List<Risk> ofSilentMaster(FailoverMode mode) {
         List<Risk> risks = new ArrayList<>();
         if (!picture.topology().isHeir(replica, master)
                 || !picture.facts().containsKey(replica)

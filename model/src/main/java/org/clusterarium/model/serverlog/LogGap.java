@@ -4,6 +4,18 @@ import java.util.List;
 
 /** Information that is missing from the logs, or had to be corrected. Servers are named by address, or by file where the address is unknown. */
 public sealed interface LogGap {
+    /** A file or folder that was named does not exist. */
+    record FileMissing(String file) implements LogGap {}
+
+    /** @param reason in the words of the operating system */
+    record FileUnreadable(String file, String reason) implements LogGap {}
+
+    /** A compressed file is damaged or ends too early. Its lines up to there were read. */
+    record FileDamaged(String file) implements LogGap {}
+
+    /** A file has no line that a server wrote. */
+    record FileForeign(String file) implements LogGap {}
+
     /** These nodes are mentioned, but their logs are missing: what only they know stays unknown. */
     record NoLog(List<String> servers) implements LogGap {
         public NoLog {

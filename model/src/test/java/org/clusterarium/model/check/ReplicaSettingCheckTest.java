@@ -45,17 +45,16 @@ class ReplicaSettingCheckTest {
         NodeReply list = texts(Stream.of(rules.split(";"))
                 .map(rule -> "user " + rule.replace("HASH", HASH).replace("OTHER", "#" + "a".repeat(64)) + " +@all")
                 .toArray(String[]::new));
-        assertThat(ReplicaLogin.isRefused(login(password, user, "", DENIED), login("", "", "", list)))
+        assertThat(isRefused(login(password, user, "", DENIED), login("", "", "", list)))
                 .isEqualTo(isRefused);
     }
 
     @Test
     void withoutTheRulesOnlyAMissingPasswordIsKnownToFail() {
         Map<String, String> master = login("", "", "secret", DENIED);
-        assertThat(ReplicaLogin.isRefused(login("", "", "", DENIED), master)).isTrue();
-        assertThat(ReplicaLogin.isRefused(login("second", "", "", DENIED), master))
-                .isFalse();
-        assertThat(ReplicaLogin.isRefused(Map.of(), master)).isFalse();
+        assertThat(isRefused(login("", "", "", DENIED), master)).isTrue();
+        assertThat(isRefused(login("second", "", "", DENIED), master)).isFalse();
+        assertThat(isRefused(Map.of(), master)).isFalse();
     }
 
     @Test
@@ -194,5 +193,9 @@ class ReplicaSettingCheckTest {
                         .map(UserLogins::of)
                         .map(UserLogins::needsPassword))
                 .containsExactly(true, true, false, false);
+    }
+
+    private static boolean isRefused(Map<String, String> replica, Map<String, String> master) {
+        return ReplicaLogin.of(replica).isRefusedBy(ReplicaLogin.of(master));
     }
 }

@@ -37,6 +37,7 @@ public final class ServerStates {
                         0,
                         Optional.empty(),
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
-                        UserLogins.UNKNOWN));
+                        UserLogins.UNKNOWN,
+                        ReplicaLogin.UNKNOWN));
     }
 }

@@ -333,7 +333,8 @@ class TroubledClustersTest {
                         500,
                         Optional.empty(),
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
-                        UserLogins.UNKNOWN));
+                        UserLogins.UNKNOWN,
+                        ReplicaLogin.UNKNOWN));
         ClusterObservation half = observation(views(open, Set.of()), Map.of(id(4), hiding), Map.of());
         assertThat(HealthCheck.check(half)).contains(new SlotFinding.KeysHidden(id(4), 500));
         assertThat(fix(half).steps()).startsWith(new PlanStep.MoveSlots(new SlotMove(id(0), id(4), slot)));
@@ -368,7 +369,8 @@ class TroubledClustersTest {
                                 0,
                                 Optional.empty(),
                                 ServerState.ConfigAccess.NOT_FORBIDDEN,
-                                UserLogins.UNKNOWN))));
+                                UserLogins.UNKNOWN,
+                                ReplicaLogin.UNKNOWN))));
         ClusterPicture picture = new ClusterPicture(HEALTHY, Map.of(), facts, SlotFigures.UNKNOWN);
         assertThat(stops(
                         picture,

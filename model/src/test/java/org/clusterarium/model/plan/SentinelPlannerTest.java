@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.UserLogins;
@@ -393,7 +394,8 @@ class SentinelPlannerTest {
                 0,
                 Optional.empty(),
                 ServerState.ConfigAccess.NOT_FORBIDDEN,
-                new UserLogins(Map.of(), needsPassword, false, WriteRights.UNKNOWN)));
+                new UserLogins(Map.of(), needsPassword, false, WriteRights.UNKNOWN),
+                ReplicaLogin.UNKNOWN));
         ClusterPicture picture = new ClusterPicture(
                 seen.topology(), seen.hosts(), Map.of(server(9), master), seen.figures(), seen.watching());
         return PlanPreview.of(

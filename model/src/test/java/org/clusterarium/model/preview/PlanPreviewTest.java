@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServerStates;
 import org.clusterarium.model.check.UserLogins;
@@ -310,7 +311,8 @@ class PlanPreviewTest {
                         0,
                         Optional.empty(),
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
-                        UserLogins.of(settings)));
+                        UserLogins.of(settings),
+                        ReplicaLogin.of(settings)));
     }
 
     private static ServerState holding(long keys, String replication) {

@@ -22,6 +22,10 @@ public final class LogGapWords {
 
     public String of(LogGap gap) {
         return switch (gap) {
+            case LogGap.FileMissing(var file) -> messages.get("fileMissing", file);
+            case LogGap.FileUnreadable(var file, var reason) -> messages.get("fileUnreadable", file, reason);
+            case LogGap.FileDamaged(var file) -> messages.get("fileDamaged", file);
+            case LogGap.FileForeign(var file) -> messages.get("fileForeign", file);
             case LogGap.NoLog missing ->
                 messages.get(missing.servers().size() == 1 ? "noLog" : "noLog.many", names(missing.servers()));
             case LogGap.NotUnderstood unknown ->

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,25 @@ class MetricsViewModelTest {
         assertThat(metrics.data().get().messagesPerSecond().get(BusMessageType.FAIL))
                 .anyMatch(point -> point.value() == 0)
                 .anyMatch(point -> point.value() > 0);
+    }
+
+    @Test
+    void messagesOfRealServersAreLeftOutWhilePollsAreRare() {
+        SampleDeployment sample = new SampleDeployment(SampleDeployment.END);
+        Timeline all = sample.timeline();
+        RecordedTimeline rarelyPolled = new RecordedTimeline();
+        all.snapshots(SampleDeployment.START, SampleDeployment.KILL).forEach(rarelyPolled::append);
+        rarelyPolled.append(all.snapshotAt(SampleDeployment.END));
+        all.traffic(SampleDeployment.START, SampleDeployment.END).forEach(rarelyPolled::append);
+        sample.setTimeline(rarelyPolled);
+        sample.setKind(DeploymentKind.REMOTE);
+        moment.deployment().set(Optional.of(sample));
+
+        metrics.pulse(FRAME);
+
+        assertThat(metrics.data().get().messagesPerSecond().get(BusMessageType.PING))
+                .isNotEmpty()
+                .allMatch(point -> point.timeMicros() < SampleDeployment.FAIL);
     }
 
     @Test

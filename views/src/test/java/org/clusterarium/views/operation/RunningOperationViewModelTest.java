@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.UserLogins;
@@ -347,7 +348,8 @@ class RunningOperationViewModelTest {
                 7,
                 Optional.empty(),
                 ServerState.ConfigAccess.NOT_FORBIDDEN,
-                UserLogins.UNKNOWN));
+                UserLogins.UNKNOWN,
+                ReplicaLogin.UNKNOWN));
         ClusterObservation after = new ClusterObservation(
                 seen.observation().views(), Map.of(), Map.of(HOST02_6381, hiding), Map.of(), Map.of());
         port.showing(new ClusterSurvey(seen.timeMicros(), after, seen.picture(), SlotHoldings.NONE, seen.troubles()));

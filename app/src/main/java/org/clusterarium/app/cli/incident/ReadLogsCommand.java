@@ -65,7 +65,8 @@ public final class ReadLogsCommand extends BaseCommand {
     protected int run() throws IOException {
         ZoneId zone = zoneName.map(this::zone).orElseGet(ZoneId::systemDefault);
         LogFiles read = LogFiles.read(files, zone);
-        read.complaints().forEach(console::warn);
+        LogGapWords gapWords = new LogGapWords(Locale.ENGLISH, zone);
+        read.complaints().stream().map(gapWords::of).forEach(console::warn);
         if (read.files().isEmpty()) {
             return console.failed("There is nothing to tell. Name log files of Redis or Valkey servers.");
         }
@@ -75,9 +76,7 @@ public final class ReadLogsCommand extends BaseCommand {
         if (out.isPresent()) {
             RecordingStore.save(report.recording(), out.get());
         }
-        List<String> gaps = report.gaps().stream()
-                .map(new LogGapWords(Locale.ENGLISH, zone)::of)
-                .toList();
+        List<String> gaps = report.gaps().stream().map(gapWords::of).toList();
         console.printResult(
                 () -> new Document(
                         report.servers(),

@@ -28,6 +28,7 @@ import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -193,6 +194,23 @@ class JoiningTest {
                 .doesNotContain("sesame");
         assertThat(run("failover", seed, seed, "--yes")).as(commands.said()).isEqualTo(1);
         assertThat(commands.said()).contains("Set its masterauth first");
+    }
+
+    @Test
+    void aMoveThatValkeyCannotLogInForNamesMasterauth() {
+        TestDeployment cluster = TestDeployment.cluster(TestServer.VALKEY_9, 2, 0);
+        started.add(cluster);
+        String target = cluster.addresses().get(1).hostAndPort();
+        cluster.send(0, "SET", "{3560}order", "paid");
+        cluster.everywhere("CONFIG", "SET", "requirepass", "sesame");
+        commands.set("REDISCLI_AUTH", "sesame");
+
+        assertThat(run("reshard", target, "--to", target, "--slot-ranges", "0-99", "--yes"))
+                .as(commands.said())
+                .isEqualTo(1);
+        assertThat(commands.said())
+                .contains("the same requirepass and masterauth")
+                .doesNotContain("sesame");
     }
 
     /** As a server that has started with one key, and without its nodes.conf. */

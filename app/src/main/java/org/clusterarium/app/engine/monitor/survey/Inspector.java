@@ -307,7 +307,8 @@ public final class Inspector {
                         hiddenKeys,
                         repeatedImport,
                         config,
-                        UserLogins.of(configuration)));
+                        UserLogins.of(configuration),
+                        ReplicaLogin.of(configuration)));
     }
 
     /** Whether a node has keys that are in none of its slots. */

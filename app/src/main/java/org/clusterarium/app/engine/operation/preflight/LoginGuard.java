@@ -1,7 +1,6 @@
 package org.clusterarium.app.engine.operation.preflight;
 
 import java.util.List;
-import java.util.Map;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -29,16 +28,16 @@ record LoginGuard(ClusterGateway gateway, ClusterTopology now) {
 
     private void require(NodeId old, NodeId candidate, FailoverMode mode) {
         boolean isPlanned = mode == FailoverMode.ORDERLY && now.isUsable(old) && now.isUsable(candidate);
-        if (isPlanned && ReplicaLogin.isRefused(login(old), login(candidate))) {
+        if (isPlanned && login(old).isRefusedBy(login(candidate))) {
             throw new RefusedException(PlanObstacle.OLD_MASTER_LOCKED_OUT, old, candidate);
         }
     }
 
-    private Map<String, String> login(NodeId server) {
+    private ReplicaLogin login(NodeId server) {
         List<NodeReply> replies = ServerQuery.send(
                         gateway, now.node(server).orElseThrow().address(), ReplicaLogin.COMMANDS)
                 .toCompletableFuture()
                 .join();
-        return ReplicaLogin.settings(replies);
+        return ReplicaLogin.of(ReplicaLogin.settings(replies));
     }
 }

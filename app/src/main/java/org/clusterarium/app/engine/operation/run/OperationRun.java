@@ -120,7 +120,7 @@ public final class OperationRun implements AutoCloseable {
                 listener,
                 System.currentTimeMillis());
         run.preflightCapabilities = capabilities;
-        run.progress.movesWith(capabilities);
+        run.progress.movesWith(capabilities::driver);
         run.slowerMoveRisk = Rights.slowerMoveRisk(asked);
         return run;
     }
@@ -341,7 +341,7 @@ public final class OperationRun implements AutoCloseable {
         // the runner reads its inbox only after the first steps have begun
         steps.throttle().pace(pace, System.nanoTime());
         one.pace(pace);
-        progress.movesWith(steps.capabilities());
+        progress.movesWith(steps.capabilities()::driver);
         progress.attemptStarted();
         runner = one;
         if (stopWanted) {

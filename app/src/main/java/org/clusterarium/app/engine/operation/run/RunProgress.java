@@ -4,14 +4,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.clusterarium.app.engine.operation.ServerCapabilities;
 import org.clusterarium.model.check.Progress;
+import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.jspecify.annotations.Nullable;
@@ -142,9 +144,9 @@ final class RunProgress implements OperationListener {
     }
 
     /** Notes who moves the slots. A later attempt may use another method. */
-    void movesWith(ServerCapabilities servers) {
+    void movesWith(Function<SlotMove, MoveDriver> drivers) {
         byServers = state.get().operation().plan().moves().stream()
-                .allMatch(move -> servers.driver(move).isAtomic());
+                .allMatch(move -> drivers.apply(move).isAtomic());
     }
 
     /**

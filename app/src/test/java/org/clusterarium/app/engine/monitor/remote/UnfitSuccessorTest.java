@@ -210,6 +210,21 @@ class UnfitSuccessorTest {
     }
 
     @Test
+    void thePreviewOfAFailoverNamesAWrongMasterauthOfTheOldMaster() {
+        try (TestDeployment group = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                RemoteSession session = open(group.server(0), journals)) {
+            NodeId master = id(group.server(0));
+            NodeId replica = id(group.server(1));
+            Risk lockedOut = new Risk.OldMasterLockedOut(master, replica);
+            Await.until("the replica is known", () -> session.latest().answers(replica));
+            assertThat(risksOfFailover(session, master, replica)).doesNotContain(lockedOut);
+
+            group.send(0, "CONFIG", "SET", "masterauth", "outdated");
+            assertThat(risksOfFailover(session, master, replica)).contains(lockedOut);
+        }
+    }
+
+    @Test
     void aMasterOfAClusterMustHaveThePasswordsOfTheOthers() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0);
                 RemoteSession session = open(cluster.server(0), journals)) {

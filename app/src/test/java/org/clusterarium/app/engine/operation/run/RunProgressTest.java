@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
@@ -38,6 +39,17 @@ class RunProgressTest {
         assertThat(told).extracting(OperationListener.Progress::foundSlots).containsExactly(0, 0);
         assertThat(told).extracting(OperationListener.Progress::keys).containsExactly(100L, 150L);
         assertThat(now().movedKeys()).isEqualTo(150);
+    }
+
+    @Test
+    void keysThatServersHaveMovedAcrossAFailoverAreNotCounted() {
+        progress.movesWith(move -> MoveDriver.MIGRATESLOTS);
+        attempt(4, 0, 100);
+        assertThat(now().movedKeys()).isEqualTo(100);
+
+        progress.carryOver();
+        attempt(6, 4, 50);
+        assertThat(now().movedKeys()).as("0 stands for unknown").isZero();
     }
 
     @Test
