@@ -109,7 +109,7 @@ public abstract class IncidentCommand extends BaseCommand {
                 ? "resolved after " + words.wholeLength(incident)
                 : incident.endMicros().isEmpty() ? "not resolved" : "not watched to its end";
         if (incident.longerSilenceMicros().isPresent()) {
-            end = "no server answered for "
+            end = "no server could be read for "
                     + words.lengthOf(incident, incident.longerSilenceMicros().getAsLong()) + "; the whole incident: "
                     + end;
         } else if (incident.refusalMicros().isPresent()) {

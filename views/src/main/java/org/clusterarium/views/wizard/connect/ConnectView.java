@@ -3,6 +3,7 @@ package org.clusterarium.views.wizard.connect;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.application.Platform;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.event.EventTarget;
@@ -32,6 +33,9 @@ import org.kordamp.ikonli.javafx.FontIcon;
 public final class ConnectView extends StackPane {
     private static final int MIN_MAP_ROWS = 2;
     private static final int MAX_MAP_ROWS = 6;
+    /** The part of the window's height that a long report keeps beside a long form. */
+    private static final double REPORT_SHARE = 0.35;
+
     private final ConnectViewModel viewModel;
     private final Messages texts;
     private final DialogForm form;
@@ -46,7 +50,7 @@ public final class ConnectView extends StackPane {
         this.viewModel = viewModel;
         this.texts = texts;
         form = new DialogForm("connect", texts::get);
-        scroll = new DetailsScroll(new VBox(form, report));
+        scroll = new DetailsScroll(new VBox(form));
         Dialogs.applyStyle(this, "connect");
         Parts.style(this, ConnectView.class, "Connect.css");
         Label title = Parts.label("", "dialog-title");
@@ -55,9 +59,8 @@ public final class ConnectView extends StackPane {
         Label hint = Parts.paragraph(texts.get("create.hint"));
         showWhile(viewModel.creating(), hint);
         fillForm();
-        report.setId("connect-report");
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        getChildren().setAll(Dialogs.box(title, hint, scroll, buttons()));
+        getChildren().setAll(Dialogs.box(title, hint, scroll, scrolledReport(), buttons()));
         Dialogs.onEscape(this, viewModel::cancel);
         Dialogs.onEnter(
                 this,
@@ -67,7 +70,6 @@ public final class ConnectView extends StackPane {
         visibleProperty().bind(viewModel.open());
         subscriptions.add(viewModel.open().subscribe(open -> {
             if (open) {
-                scroll.reveal(form);
                 focus(seeds);
             }
         }));
@@ -80,7 +82,19 @@ public final class ConnectView extends StackPane {
         subscriptions.add(viewModel.lines().subscribe(this::showLines));
     }
 
+    /** The report scrolls by itself, because users read it while they correct a field. With TLS and a tunnel, the form is taller than the window. */
+    private Node scrolledReport() {
+        report.setId("connect-report");
+        DetailsScroll scrolled = new DetailsScroll(report);
+        scrolled.minHeightProperty()
+                .bind(Bindings.min(report.heightProperty(), heightProperty().multiply(REPORT_SHARE)));
+        showWhile(viewModel.lines().map(lines -> !lines.isEmpty()), scrolled);
+        return scrolled;
+    }
+
+    /** Gives the focus to a field at the top of the form. */
     private void focus(Node field) {
+        scroll.reveal(form);
         first = field;
         field.requestFocus();
     }
@@ -153,10 +167,6 @@ public final class ConnectView extends StackPane {
 
     private void showLines(List<ConnectViewModel.Line> lines) {
         report.getChildren().setAll(lines.stream().map(ConnectView::line).toList());
-        if (!lines.isEmpty()) {
-            // scroll to the report: with TLS and a tunnel, the form is taller than the window
-            scroll.reveal(report);
-        }
     }
 
     private static Node line(ConnectViewModel.Line line) {

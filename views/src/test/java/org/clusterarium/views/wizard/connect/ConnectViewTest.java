@@ -39,13 +39,14 @@ class ConnectViewTest {
 
     /** With TLS and a tunnel the form is higher than the window. */
     @Test
-    void theResultOfATestIsVisibleBelowALongForm() {
+    void theResultOfATestAndTheAddressAreBothVisibleWithALongForm() {
         ConnectView view =
                 FxStage.onFx(() -> new ConnectView(dialog, Messages.of(ConnectView.class, "Connect", Locale.ENGLISH)));
         Stage stage = FxStage.show(view, Theme.DARK, 1280, 660);
         FxStage.onFx(() -> {
             dialog.openNew();
             dialog.seeds().set("localhost:6380");
+            dialog.unfolded().set(true);
             dialog.tls().set(true);
             dialog.ssh().set(true);
         });
@@ -53,14 +54,19 @@ class ConnectViewTest {
         FxStage.onFx(dialog::test);
         FxStage.settle(stage, () -> {});
 
-        Node report = FxStage.onFx(() -> view.lookup("#connect-report"));
-        Bounds said = FxStage.onFx(() -> report.localToScene(report.getLayoutBounds()));
-        Bounds buttons = FxStage.onFx(() -> {
-            Node test = view.lookup("#connect-test");
-            return test.localToScene(test.getLayoutBounds());
-        });
+        Bounds said = bounds(view, "#connect-report");
         assertThat(said.getHeight()).isPositive();
-        assertThat(said.getMaxY()).isLessThanOrEqualTo(buttons.getMinY());
+        assertThat(said.getMaxY())
+                .isLessThanOrEqualTo(bounds(view, "#connect-test").getMinY());
+        assertThat(bounds(view, "#connect-seeds").getMinY())
+                .isGreaterThan(bounds(view, ".dialog-title").getMaxY());
         FxStage.onFx(stage::close);
+    }
+
+    private static Bounds bounds(Node view, String selector) {
+        return FxStage.onFx(() -> {
+            Node part = view.lookup(selector);
+            return part.localToScene(part.getLayoutBounds());
+        });
     }
 }
