@@ -13,7 +13,7 @@ import org.clusterarium.model.deployment.NodeReply;
  * Which users of one server can write, as far as ACL LIST shows it beyond doubt. Versions spell the same rights differently, so their rules cannot be compared.
  *
  * @param writers users that have all write commands, or all but a few, for some keys
- * @param readers users that have no write command, or no key for one
+ * @param readers users that have no key to write, or no category with write commands. They may still have single ones, such as {@code +set}
  */
 public record WriteRights(Set<String> writers, Set<String> readers) {
     public static final WriteRights UNKNOWN = new WriteRights(Set.of(), Set.of());
@@ -24,8 +24,7 @@ public record WriteRights(Set<String> writers, Set<String> readers) {
     private static final String WRITERS = "acl-writers";
     private static final String READERS = "acl-readers";
     private static final Set<String> ALL_WRITES = Set.of("+@all", "+@write", "-@all", "-@write");
-    private static final Pattern OTHER_GRANT =
-            Pattern.compile(" \\+(?!(@read|@connection|@pubsub|@transaction|ping|info)( |$))");
+    private static final Pattern OTHER_CATEGORY = Pattern.compile(" \\+@(?!(read|connection|pubsub|transaction)( |$))");
 
     public WriteRights {
         writers = Set.copyOf(writers);
@@ -48,7 +47,7 @@ public record WriteRights(Set<String> writers, Set<String> readers) {
         return new WriteRights(names(settings, WRITERS), names(settings, READERS));
     }
 
-    /** Whether a user can write at this server, but not at another. */
+    /** Whether a user loses all or nearly all write commands at another server. */
     boolean endAt(String user, WriteRights other) {
         return writers.contains(user) && other.readers.contains(user);
     }
@@ -69,7 +68,7 @@ public record WriteRights(Set<String> writers, Set<String> readers) {
         return !WRITABLE_KEYS.matcher(rules).find()
                 || lastRuleForAllWrites(rules)
                         .filter(rule -> rule.startsWith("-")
-                                && !OTHER_GRANT.matcher(rules).find(rules.lastIndexOf(rule)))
+                                && !OTHER_CATEGORY.matcher(rules).find(rules.lastIndexOf(rule)))
                         .isPresent();
     }
 

@@ -233,7 +233,13 @@ public final class OperationState {
                 .flatMap(step -> reason(step.number()).stream())
                 .flatMap(Reason::all)
                 .anyMatch(reason -> switch (reason.what()) {
-                    case ROLE_CHANGED, EMPTIED_SINCE, LAST_COPY, MASTER_IS_EMPTY, IMPORT_WOKE, SLOT_TAKEN -> true;
+                    case ROLE_CHANGED,
+                            LIVES_AGAIN,
+                            EMPTIED_SINCE,
+                            LAST_COPY,
+                            MASTER_IS_EMPTY,
+                            IMPORT_WOKE,
+                            SLOT_TAKEN -> true;
                     default -> false;
                 });
     }

@@ -59,7 +59,8 @@ public record ServerTask(
                 eitherField(fields, "dest", "target_node"),
                 isOutgoing,
                 state(fields.getOrDefault("state", ""), operation.equals("import")),
-                eitherField(fields, "last_error", "message"),
+                // Valkey quotes a reply of the other end with its line end
+                eitherField(fields, "last_error", "message").strip(),
                 number(fields.getOrDefault("retries", "")));
     }
 

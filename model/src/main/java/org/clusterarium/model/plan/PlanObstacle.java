@@ -17,7 +17,7 @@ public enum PlanObstacle {
             "The backup has no data of slots {0}, because the file {1} is missing. Copy it into the folder, or use another backup"),
     BACKUP_DAMAGED("The file {0} of the backup is damaged: {1}. Copy it again, or use another backup"),
     BACKUP_REPLACED(
-            "{0} holds another backup now. Put the planned one back: a later backup renames its folder. Or leave this restore, empty the cluster, and plan a new one"),
+            "{0} holds another backup now. If you still have the planned one, put it back. Otherwise leave this restore, empty the cluster, and plan a new one"),
     KEYS_IN_PART("the cluster may have only some of the keys that were to be copied into it"),
     RDB_TOO_NEW(
             "{0} has a format that is newer than this program: {1}. The server that wrote the file can load it. Start such a server with the file, or update this program"),

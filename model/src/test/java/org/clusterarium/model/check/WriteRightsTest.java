@@ -17,12 +17,15 @@ class WriteRightsTest {
         "~* -@all +@write, %R~* +@all, true",
         "~* -@all +@read (~cart:* +@all), ~* -@all +@read, true",
         "~* +@all, ~* +@all -flushall, false",
-        "~* +@all, ~* -@all +set, false",
+        "~* +@all, ~* -@all +get, true",
+        "~* +@all, ~* -@all +get +set, true",
+        "~* -@all +set, ~* -@all +set, false",
+        "~* +@all, ~* -@all +@string +@hash, false",
         "~* +@all, ~* +@all -@write (~cart:* +@write), false",
         // Redis 6.0 spells -@all +@read like this
         "~* -@all +@read +@hash +@bitmap +@geo -hset -setbit -geoadd, ~* -@all +@read, false"
     })
-    void aUserIsRefusedOnlyIfItSurelyLosesTheRightToWrite(String atMaster, String atReplica, boolean isRefused) {
+    void aUserIsRefusedOnlyIfItSurelyLosesMostWriteCommands(String atMaster, String atReplica, boolean isRefused) {
         assertThat(logins(atMaster).refusedAt(logins(atReplica))).isEqualTo(isRefused ? List.of("app") : List.of());
     }
 

@@ -15,7 +15,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Parts;
@@ -155,9 +154,7 @@ final class FleetIncidents {
         /** The incidents of the last 24 hours, the newest first. Those of simulations have no time of day, and are left out. */
         static List<FleetIncident> ofLastDay(List<FleetRow> rows) {
             return rows.stream()
-                    .filter(row -> row.deployment()
-                            .filter(open -> open.kind() == DeploymentKind.SIMULATED_LAB)
-                            .isEmpty())
+                    .filter(row -> !row.isSimulation())
                     .flatMap(row -> row.incidents().stream()
                             .filter(one -> one.endMicros().orElse(Long.MAX_VALUE) >= row.nowMicros() - Period.DAY)
                             .map(one -> new FleetIncident(row.name(), one)))

@@ -108,6 +108,19 @@ public record FleetRow(
                 .isPresent();
     }
 
+    /** Whether it runs in virtual time. Its faults are no news about anything real. */
+    boolean isSimulation() {
+        return deployment
+                .filter(open -> open.kind() == DeploymentKind.SIMULATED_LAB)
+                .isPresent();
+    }
+
+    /** The rows that the summary is about: all but the simulations, unless nothing else is watched. */
+    static List<FleetRow> summarized(List<FleetRow> rows) {
+        List<FleetRow> real = rows.stream().filter(row -> !row.isSimulation()).toList();
+        return real.stream().anyMatch(FleetRow::isWatched) ? real : rows;
+    }
+
     /** The sort key: the health states in their order with lost keys as an outage, then rows that have no state yet, then rows that are not connected. */
     private int rank() {
         return mark().map(Enum::ordinal)

@@ -174,13 +174,20 @@ public final class FleetView extends VBox {
                 .filter(row -> group.isEmpty() || row.group().equals(group))
                 .toList();
         List<FleetRow> shown = FleetRow.byMaster(chosen);
-        headline.setText(all.isEmpty() && viewModel.isStarting() ? words.text("connecting") : words.headline(shown));
-        rest.setText(words.otherStates(shown));
+        List<FleetRow> summarized = FleetRow.summarized(shown);
+        headline.setText(
+                all.isEmpty() && viewModel.isStarting() ? words.text("connecting") : words.headline(summarized));
+        rest.setText(words.otherStates(summarized));
         Parts.show(rest, !rest.getText().isEmpty());
         toIncidents.setText(words.text("incidents.button", incidents.show(chosen)));
         sign.getChildren()
-                .setAll(shown.stream().flatMap(row -> row.mark().stream()).findFirst().map(FleetView::icon).stream()
-                        .toList());
+                .setAll(
+                        summarized.stream()
+                                .flatMap(row -> row.mark().stream())
+                                .findFirst()
+                                .map(FleetView::icon)
+                                .stream()
+                                .toList());
         update(shown);
     }
 

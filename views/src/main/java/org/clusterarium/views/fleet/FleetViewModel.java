@@ -90,9 +90,10 @@ public final class FleetViewModel {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** How many deployments are in each state; those that are fine are left out, and so is the one that is shown. */
+    /** How many deployments are in each state; those that are fine are left out, and so are simulations and the one that is shown. */
     public Map<HealthState, Long> troubles(Optional<Deployment> shown) {
         return rows.get().stream()
+                .filter(row -> !row.isSimulation())
                 .filter(row -> shown.isEmpty() || !row.deployment().equals(shown))
                 .flatMap(row -> row.state().stream())
                 .filter(state -> state != HealthState.HEALTHY && state != HealthState.MAINTENANCE)

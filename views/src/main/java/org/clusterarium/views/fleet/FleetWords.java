@@ -164,7 +164,10 @@ final class FleetWords {
         return String.join(" · ", nonEmpty(label(row), row.group()));
     }
 
-    private static String label(FleetRow row) {
+    private String label(FleetRow row) {
+        if (row.isSimulation()) {
+            return texts.get("simulation");
+        }
         return row.label() == ConnectionLabel.NONE ? "" : row.label().name();
     }
 

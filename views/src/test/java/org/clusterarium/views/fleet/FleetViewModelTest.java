@@ -21,6 +21,7 @@ import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.Connections;
+import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
@@ -96,6 +97,20 @@ class FleetViewModelTest {
     }
 
     @Test
+    void aSimulationIsNamedAsOneAndRaisesNoAlarmBesideRealServers() {
+        lab.setKind(DeploymentKind.SIMULATED_LAB);
+        see(HealthState.HEALTHY, HealthState.OUTAGE);
+        List<FleetRow> rows = fleet.rows().get();
+
+        assertThat(words.tags(rows.getFirst())).isEqualTo("Simulation");
+        assertThat(FleetRow.summarized(rows)).extracting(FleetRow::name).containsExactly("shop");
+        assertThat(FleetRow.summarized(rows.subList(0, 1)))
+                .as("nothing else is watched")
+                .hasSize(1);
+        assertThat(fleet.troubles(Optional.empty())).isEmpty();
+    }
+
+    @Test
     void theRowOfAnOutageLeavesRoomForTheOthers() {
         open.set(0, new SampleDeployment(SampleDeployment.FAIL));
         see(HealthState.HEALTHY, HealthState.OUTAGE);
@@ -137,7 +152,7 @@ class FleetViewModelTest {
 
         assertThat(sentence)
                 .startsWith(
-                        "2 incidents in the last 24 hours, also those during your operations. The worst was in shop: writes stopped for 8.0 s");
+                        "2 incidents in the last 24 hours, whatever caused them. The worst was in shop: writes stopped for 8.0 s");
         assertThat(opened).containsExactly(outage);
     }
 

@@ -72,6 +72,13 @@ final class RecoveryReport {
         return recovery.isComplete() ? 0 : 1;
     }
 
+    /** Prints what a rollback without steps would leave behind. Returns 1. */
+    int printIrreversible(Recovery recovery) {
+        warn(recovery.left());
+        console.println("A rollback would undo no step.");
+        return 1;
+    }
+
     private static String verdict(StepAdvice advice) {
         return switch (advice.verdict()) {
             case ALREADY_DONE -> "Done";

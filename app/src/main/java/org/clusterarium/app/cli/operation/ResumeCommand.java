@@ -208,8 +208,11 @@ public final class ResumeCommand extends ServerCommand {
         if (!back.isEmpty()) {
             new MasterRestarts(session.gateway(), JournalFile.startedMillis(journal)).requireNoOldCopies(state, now);
         }
+        if (back.isEmpty() && !recovery.left().isEmpty() && !console.json()) {
+            return new RecoveryReport(console, views, state.operation().plan().nodes()).printIrreversible(recovery);
+        }
         new PlanReport(console, back, now).steps();
-        return back.isEmpty() ? 0 : 1;
+        return back.isEmpty() && recovery.left().isEmpty() ? 0 : 1;
     }
 
     private int rollBack(Session session, OperationRun run, List<NodeView> views) throws IOException {

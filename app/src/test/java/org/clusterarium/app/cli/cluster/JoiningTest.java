@@ -135,11 +135,18 @@ class JoiningTest {
         };
 
         run(preview);
-        assertThat(commands.said()).contains("or their right to write: shop");
+        assertThat(commands.said()).contains("or their rights to write: shop");
 
         send(newcomer, "ACL", "SETUSER", "shop", "on", ">secret", "+@all", "-@write", "~*");
         run(preview);
-        assertThat(commands.said()).contains("or their right to write: shop");
+        assertThat(commands.said()).contains("or their rights to write: shop");
+
+        assertThat(run("add-node", preview[1], preview[2], "--yes"))
+                .as(commands.said())
+                .isZero();
+        preview = new String[] {"rebalance", preview[2], "--use-empty-masters", "--dry-run"};
+        run(preview);
+        assertThat(commands.said()).contains("or their rights to write: shop");
 
         send(newcomer, "ACL", "SETUSER", "shop", "+@write");
         assertThat(run(preview)).as(commands.said()).isZero();
@@ -210,7 +217,7 @@ class JoiningTest {
                 .isEqualTo(1);
         assertThat(commands.said())
                 .contains("the same requirepass and masterauth")
-                .doesNotContain("sesame");
+                .doesNotContain("sesame", "\n;");
     }
 
     /** As a server that has started with one key, and without its nodes.conf. */

@@ -17,9 +17,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.clusterarium.app.engine.operation.backup.BackupFiles;
+import org.clusterarium.app.engine.operation.run.JournalFile;
+import org.clusterarium.app.engine.operation.run.OperationJournals;
+import org.clusterarium.app.engine.storage.PlanStore;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Operation;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
@@ -257,6 +264,28 @@ class RestoreCommandTest {
             assertNotRead(packed, target, "gzip");
             backup = data.resolve("dump.rdb");
             assertThat(restore(target, "--yes")).as(commands.said()).isZero();
+        }
+    }
+
+    @Test
+    void thePreviewOfARollbackSaysThatRestoredKeysStay() throws IOException {
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0)) {
+            String seed = cluster.addresses().getFirst().hostAndPort();
+            must(cluster, "SET", "order", "paid");
+            assertThat(backUp(cluster)).as(commands.said()).isZero();
+            must(cluster, "FLUSHALL");
+            Path plan = folder.resolve("plan.json");
+            restore(cluster, "--dry-run", "--save", plan.toString());
+            ClusterTopology now = ClusterNodesParser.parse(cluster.server(0).ask("CLUSTER", "NODES"));
+            try (JournalFile journal = new OperationJournals(
+                            folder.resolve("state").resolve("operations"), problem -> {})
+                    .begin(OperationJournals.prepare(PlanStore.load(plan), now, Operation.DEFAULT_SLOTS_PER_STEP))) {
+                journal.append(new OperationEvent.Begun(0), System.currentTimeMillis());
+            }
+
+            assertThat(commands.execute("cluster", "resume", seed, "--roll-back", "--dry-run"))
+                    .isEqualTo(1);
+            assertThat(commands.said()).contains("only some of the keys").doesNotContain("Nothing to do");
         }
     }
 

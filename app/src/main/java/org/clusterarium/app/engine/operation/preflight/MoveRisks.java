@@ -13,6 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.clusterarium.app.engine.monitor.survey.AclProbes;
 import org.clusterarium.app.engine.operation.BlockingGateway;
 import org.clusterarium.app.engine.operation.KeyWeights;
@@ -142,7 +143,7 @@ public final class MoveRisks {
                 .distinct()
                 .forEach(risks::add);
         replicaWaitRisk(now).ifPresent(risks::add);
-        lockOutRisk(now).ifPresent(risks::add);
+        addLockOutRisks(now);
         Rights.slowerMoveRisk(context).ifPresent(risks::add);
         Map<NodeId, SlotSet> migrated =
                 slots(move -> usesMigrate(move) && capabilities.hasRoomForBigKeys(move.source()));
@@ -173,15 +174,17 @@ public final class MoveRisks {
         return new MoveContents(figures(found.values()), risks);
     }
 
-    /** Finds users that a new master would refuse. No survey has seen that server, so no finding names them. */
-    private Optional<Risk> lockOutRisk(ClusterTopology now) {
-        return plan.moves().stream()
-                .filter(move -> now.node(move.target()).isEmpty())
-                .findFirst()
-                .flatMap(move -> Optional.of(logins(move.source()).refusedAt(logins(move.target())))
-                        .filter(users -> !users.isEmpty())
-                        .map(users ->
-                                new Risk.TargetLacksUsers(move.target(), move.source(), String.join(", ", users))));
+    /** Finds users that a master would refuse when it gets its first slots. Findings compare only masters that own slots. */
+    private void addLockOutRisks(ClusterTopology now) {
+        plan.moves().stream()
+                .filter(move -> now.slotsOf(move.target()).isEmpty())
+                .collect(Collectors.toMap(SlotMove::target, SlotMove::source, (first, later) -> first, TreeMap::new))
+                .forEach((target, source) -> {
+                    List<String> users = logins(source).refusedAt(logins(target));
+                    if (!users.isEmpty()) {
+                        risks.add(new Risk.TargetLacksUsers(target, source, String.join(", ", users)));
+                    }
+                });
     }
 
     private UserLogins logins(NodeId node) {

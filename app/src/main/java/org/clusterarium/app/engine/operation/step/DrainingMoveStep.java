@@ -71,6 +71,7 @@ final class DrainingMoveStep implements Step {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         source.departures.add(ended);
         context.hangs.watch(context, move, ended);
+        StallWatch.start(io, move, ended);
         boolean drains = source.slots.isEmpty();
 
         try {

@@ -445,6 +445,7 @@ public final class StepIo {
     Optional<Reason> awaited() {
         return progress.awaited
                 .or(() -> waitReason.filter(any -> elapsed().toSeconds() >= AWAITED_AFTER_SECONDS))
+                .or(() -> progress.stalled)
                 .or(() -> asked.overdue(elapsed()).filter(any -> !progress.waitsForPerson));
     }
 }

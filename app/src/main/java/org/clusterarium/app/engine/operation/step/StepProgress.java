@@ -20,6 +20,9 @@ public final class StepProgress {
     double travelling;
     boolean waitsForPerson;
     Optional<Reason> awaited = Optional.empty();
+    /** The ends of a move that do not answer; see {@link StallWatch}. */
+    Optional<Reason> stalled = Optional.empty();
+
     List<Verification> verifications = List.of();
     private final List<Verification> doubts = new ArrayList<>();
     final List<MoveCheck> checks = new ArrayList<>();

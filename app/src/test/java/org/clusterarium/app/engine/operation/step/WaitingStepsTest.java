@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.operation.OperationContext;
@@ -24,6 +25,7 @@ import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -92,6 +94,34 @@ class WaitingStepsTest {
         assertThat(step.awaited()).isEmpty();
         clock.pass(2);
         assertThat(step.awaited().map(Reason::text).orElse("")).startsWith("node 10.0.0.1:6379 does not answer");
+    }
+
+    @Test
+    void aMoveThatStandsStillNamesTheEndThatDoesNotAnswer() {
+        AtomicReference<NodeReply> pong = new AtomicReference<>(new NodeReply.Nil());
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        RunningStep step =
+                RunningStep.start(context(command -> CompletableFuture.completedStage(pong.get()), NODES), new Step() {
+                    @Override
+                    public void needs(RequiredRights rights) {
+                        // the step only waits
+                    }
+
+                    @Override
+                    public void run(StepIo io) {
+                        StallWatch.start(io, new SlotMove(OTHER, AWAY, SlotSet.ofSlots(List.of(100))), ended);
+                        io.await(ended);
+                    }
+                });
+        clock.pass(4);
+        assertThat(step.awaited()).isEmpty();
+        clock.pass(2);
+        assertThat(step.awaited().map(Reason::text)).contains("node " + AWAY + " does not answer: PING");
+
+        pong.set(NodeReply.Text.of("PONG"));
+        clock.pass(2);
+        assertThat(step.awaited()).isEmpty();
+        ended.complete(null);
     }
 
     /** Without the master's password a replica begins a copy each second, which is refused. */
