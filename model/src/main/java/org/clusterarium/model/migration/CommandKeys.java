@@ -141,7 +141,7 @@ public final class CommandKeys {
         };
     }
 
-    /** One command for each key, where that has the same effect; otherwise the command itself. */
+    /** The command in a form that a client may send, and as one command for each key where that has the same effect. */
     static List<NodeCommand> split(NodeCommand command) {
         List<NodeCommand> parts = new ArrayList<>();
         switch (command.name()) {
@@ -156,8 +156,31 @@ public final class CommandKeys {
                     parts.add(NodeCommand.of("SET", command.word(i), command.word(i + 1)));
                 }
             }
+            case "XADD", "XTRIM" -> parts.add(withoutLimit(command));
             default -> parts.add(command);
         }
         return parts;
+    }
+
+    /** A master turns a trim with {@code ~} into an exact one, but keeps its LIMIT. Replicas ignore that option then, and a client gets a syntax error for it. */
+    private static NodeCommand withoutLimit(NodeCommand command) {
+        // the options end at the ID of the entry; a field after it may be called LIMIT too
+        for (int at = 2; at < command.size(); ) {
+            switch (command.text(at).toUpperCase(Locale.ROOT)) {
+                case "LIMIT" -> {
+                    return NodeCommand.of(
+                            IntStream.concat(IntStream.range(0, at), IntStream.range(at + 2, command.size()))
+                                    .mapToObj(command::word)
+                                    .toArray());
+                }
+                case "MAXLEN", "MINID" ->
+                    at = at + 1 < command.size() && command.text(at + 1).equals("=") ? at + 3 : at + 2;
+                case "IDMP" -> at += 3;
+                case "IDMPAUTO" -> at += 2;
+                case "NOMKSTREAM", "KEEPREF", "DELREF", "ACKED" -> at++;
+                default -> at = command.size();
+            }
+        }
+        return command;
     }
 }

@@ -16,6 +16,8 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplayTest {
     private static final int OLD = 1;
@@ -25,6 +27,8 @@ class ReplayTest {
     private static final NodeReply TABLE = list(
             entry("incr", 1, 1),
             entry("set", 1, 1),
+            entry("xadd", 1, 1),
+            entry("xtrim", 1, 1),
             entry("del", -1, 1),
             entry("unlink", -1, 1),
             entry("mset", -1, 2),
@@ -97,6 +101,20 @@ class ReplayTest {
             }
         }
         return lines;
+    }
+
+    /** See findings/replayed-aof-loses-entries-of-a-capped-stream.sh. */
+    @ParameterizedTest
+    @CsvSource({
+        "XADD {x}a maxlen = 1 limit 100 5-0 item tea, XADD {x}a maxlen = 1 5-0 item tea",
+        "XADD {x}a NOMKSTREAM LIMIT 9 MINID = 1-1 5-0 item tea, XADD {x}a NOMKSTREAM MINID = 1-1 5-0 item tea",
+        "XTRIM {x}a MAXLEN = 7 ACKED LIMIT 9, XTRIM {x}a MAXLEN = 7 ACKED",
+        "XADD {x}a MAXLEN 7 5-0 limit 100, XADD {x}a MAXLEN 7 5-0 limit 100"
+    })
+    void anExactTrimLosesTheLimitThatOnlyAMasterMaySend(String received, String sent) {
+        accept(OLD, 10, received);
+
+        assertThat(commit()).containsExactly(sent);
     }
 
     @Test
