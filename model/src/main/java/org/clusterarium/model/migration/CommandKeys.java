@@ -71,6 +71,8 @@ public final class CommandKeys {
         String name = command.name();
         if (!targetCommands.contains(name) || NEVER_REPLAYED.contains(name) || RELATIVE_EXPIRY.contains(name)) {
             return false;
+        } else if (name.equals("XADD")) {
+            return !new StreamOptions(command).isIdempotent();
         } else if (!name.equals("SET")) {
             return true;
         } else if (command.size() == 3) {
@@ -156,31 +158,9 @@ public final class CommandKeys {
                     parts.add(NodeCommand.of("SET", command.word(i), command.word(i + 1)));
                 }
             }
-            case "XADD", "XTRIM" -> parts.add(withoutLimit(command));
+            case "XADD", "XTRIM" -> parts.add(new StreamOptions(command).withoutLimit());
             default -> parts.add(command);
         }
         return parts;
-    }
-
-    /** A master turns a trim with {@code ~} into an exact one, but keeps its LIMIT. Replicas ignore that option then, and a client gets a syntax error for it. */
-    private static NodeCommand withoutLimit(NodeCommand command) {
-        // the options end at the ID of the entry; a field after it may be called LIMIT too
-        for (int at = 2; at < command.size(); ) {
-            switch (command.text(at).toUpperCase(Locale.ROOT)) {
-                case "LIMIT" -> {
-                    return NodeCommand.of(
-                            IntStream.concat(IntStream.range(0, at), IntStream.range(at + 2, command.size()))
-                                    .mapToObj(command::word)
-                                    .toArray());
-                }
-                case "MAXLEN", "MINID" ->
-                    at = at + 1 < command.size() && command.text(at + 1).equals("=") ? at + 3 : at + 2;
-                case "IDMP" -> at += 3;
-                case "IDMPAUTO" -> at += 2;
-                case "NOMKSTREAM", "KEEPREF", "DELREF", "ACKED" -> at++;
-                default -> at = command.size();
-            }
-        }
-        return command;
     }
 }

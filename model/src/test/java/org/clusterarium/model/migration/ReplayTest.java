@@ -117,6 +117,17 @@ class ReplayTest {
         assertThat(commit()).containsExactly(sent);
     }
 
+    /** See findings/replica-books-one-payment-twice-and-loses-the-next.sh. */
+    @ParameterizedTest
+    @CsvSource({"IDMP shop 17 *", "IDMP shop 17 5-0", "MAXLEN = 9 IDMPAUTO shop 5-0"})
+    void aStreamWithAnIdempotentProducerIsReadAgain(String options) {
+        accept(OLD, 10, "XADD {x}a " + options + " amount 5");
+        accept(OLD, 20, "XADD {x}b 5-0 idmp 5");
+
+        assertThat(commit()).containsExactly("XADD {x}b 5-0 idmp 5");
+        assertThat(replay.isInDoubt(A)).isTrue();
+    }
+
     @Test
     void afterACrashEachSlotGetsOnlyWhatItLacks() {
         accept(OLD, 10, "INCR {x}a");
