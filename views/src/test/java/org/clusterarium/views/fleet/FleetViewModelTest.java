@@ -152,7 +152,7 @@ class FleetViewModelTest {
 
         assertThat(sentence)
                 .startsWith(
-                        "2 incidents in the last 24 hours, whatever caused them. The worst was in shop: writes stopped for 8.0 s");
+                        "2 incidents of any cause in the last 24 hours. The worst was in shop: writes stopped for 8.0 s");
         assertThat(opened).containsExactly(outage);
     }
 
