@@ -2,11 +2,15 @@ package org.clusterarium.model.lesson;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.Capability;
@@ -30,6 +34,8 @@ public final class ExperimentRun {
     private final Supplier<List<LabNode>> nodes;
     private final long startMicros;
     private final ProbeReport probeAtStart;
+    private final long lostAtStart;
+    private final Map<Integer, Fault> injected = new TreeMap<>();
     private int next;
     private long lastActionMicros;
     private long stepStartMicros;
@@ -55,7 +61,7 @@ public final class ExperimentRun {
      * @param outageMicros longest time in which some slot accepted no writes; 0 if there was no outage
      * @param isDown whether some slot still refused writes at the end
      * @param refused writes since the beginning
-     * @param lost acknowledged writes that are gone; empty while that is unknown
+     * @param lost acknowledged writes that were lost since the beginning; empty while that is unknown
      * @param affectsAllSlots whether all slots refused writes for most of the outage; always so outside a cluster
      * @param isClusterDown whether every node of a cluster refused all commands at the end
      */
@@ -82,6 +88,7 @@ public final class ExperimentRun {
         this.nodes = nodes;
         this.startMicros = nowMicros;
         this.probeAtStart = now.probe();
+        lostAtStart = StatusLight.lostWrites(now).orElse(0);
         lastActionMicros = nowMicros;
         stepStartMicros = nowMicros;
     }
@@ -112,14 +119,10 @@ public final class ExperimentRun {
         while (hasSteps() && !isTyping && !isStarting && !isShowingKey) {
             switch (experiment.steps().get(next)) {
                 case Experiment.Do step -> {
-                    completeStep(nowMicros);
-                    lastActionMicros = nowMicros;
-                    return Optional.of(step);
+                    return inject(step::fault, nowMicros);
                 }
                 case Experiment.DoToNode step -> {
-                    completeStep(nowMicros);
-                    lastActionMicros = nowMicros;
-                    return Optional.of(new Experiment.Do(step.fault(nodes.get())));
+                    return inject(() -> step.fault(nodes.get()), nowMicros);
                 }
                 case Experiment.Start step -> {
                     isStarting = true;
@@ -230,6 +233,21 @@ public final class ExperimentRun {
         }
     }
 
+    private Optional<Experiment.Step> inject(Supplier<Fault> planned, long nowMicros) {
+        int step = next;
+        // first, so that a step whose node is missing is not tried again
+        completeStep(nowMicros);
+        lastActionMicros = nowMicros;
+        Fault fault = planned.get();
+        injected.put(step, fault);
+        return Optional.of(new Experiment.Do(fault));
+    }
+
+    /** The faults so far, by the place of their step in the experiment, from 0. */
+    public SortedMap<Integer, Fault> injected() {
+        return new TreeMap<>(injected);
+    }
+
     /** Whether an {@code until} step was skipped. The lab may then differ from what the lesson says. */
     public boolean hasSkippedCondition() {
         return hasSkippedCondition;
@@ -264,7 +282,9 @@ public final class ExperimentRun {
     public Result result(DeploymentSnapshot now, long nowMicros) {
         ProbeReport probe = end.map(End::probe).orElse(now.probe());
         long until = end.map(End::micros).orElse(nowMicros);
-        OptionalLong lost = StatusLight.lostWrites(now);
+        OptionalLong lost = StatusLight.lostWrites(now).stream()
+                .map(all -> Math.max(0, all - lostAtStart))
+                .findFirst();
         long longest = probe.longestOutage(startMicros, until);
         return new Result(
                 longest,

@@ -368,10 +368,10 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record SuccessorLacksUsers(NodeId replica, NodeId master, String users) implements Risk {}
 
-    /** The old master could not log in to its successor, so it would copy nothing. A planned failover is refused while that lasts. */
-    @WireName("OldMasterLockedOut")
+    /** The old master or another replica could not log in to the successor, so it would copy nothing. For the old master, a planned failover is refused. */
+    @WireName("FollowerLockedOut")
     @Rated(Level.HIGH)
-    record OldMasterLockedOut(NodeId master, NodeId replica) implements Risk {}
+    record FollowerLockedOut(NodeId node, NodeId successor) implements Risk {}
 
     /**
      * A new master gets slots, but would refuse users that the old owner accepts.

@@ -18,11 +18,14 @@ import org.clusterarium.model.topology.NodeId;
 /** What can go wrong between a replica and the master that it replaces. */
 record SuccessorRisks(ClusterPicture picture, NodeId master, NodeId replica) {
     List<Risk> assess(FailoverMode mode) {
-        ReplicaLogin login = picture.factsOf(master).replicaLogin();
-        return mode == FailoverMode.ORDERLY
-                        && login.isRefusedBy(picture.factsOf(replica).replicaLogin())
-                ? List.of(new Risk.OldMasterLockedOut(master, replica))
-                : ofSilentMaster(mode);
+        ReplicaLogin successor = picture.factsOf(replica).replicaLogin();
+        Stream<Risk> lockedOut = Stream.concat(
+                        Stream.of(master),
+                        picture.topology().heirsOf(master).stream().map(ClusterNode::id))
+                .filter(node -> !node.equals(replica)
+                        && picture.factsOf(node).replicaLogin().isRefusedBy(successor))
+                .map(node -> new Risk.FollowerLockedOut(node, replica));
+        return Stream.concat(lockedOut, ofSilentMaster(mode).stream()).toList();
     }
 
     /** What the replica may lack if its master does not answer. */

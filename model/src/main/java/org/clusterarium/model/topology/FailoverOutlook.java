@@ -75,7 +75,8 @@ public record FailoverOutlook(
                         .thenComparingInt(one ->
                                 one.master().usableSentinels() - one.master().neededSentinels())
                         // after SENTINEL RESET, one knows no replica while the others do
-                        .thenComparing(one -> !one.master().replicas().isEmpty()));
+                        .thenComparing(one -> !one.master().replicas().isEmpty())
+                        .thenComparing(one -> !rejectsAllReplicas(one.master())));
         if (best.isEmpty()) {
             return new FailoverOutlook(Obstacle.UNKNOWN, 0, 0, 0, 0, 0, List.of(), Map.of());
         }
@@ -126,7 +127,7 @@ public record FailoverOutlook(
      */
     private static int spare(List<SentinelReports.Opinion> opinions) {
         List<Integer> spares = opinions.stream()
-                .filter(one -> !one.sentinel().inTilt())
+                .filter(one -> !one.sentinel().inTilt() && !rejectsAllReplicas(one.master()))
                 .map(one -> one.master().usableSentinels() - one.master().neededSentinels())
                 .sorted(Comparator.reverseOrder())
                 .toList();
@@ -135,6 +136,11 @@ public record FailoverOutlook(
             losses++;
         }
         return losses;
+    }
+
+    /** Such a Sentinel still votes, but aborts each failover that it leads. A wrong auth-pass does that. */
+    private static boolean rejectsAllReplicas(MasterReport master) {
+        return !master.replicas().isEmpty() && master.promotableReplicas().isEmpty();
     }
 
     private static Obstacle obstacle(

@@ -299,6 +299,9 @@ class PlanPreviewTest {
                 .contains(refuses);
         assertThat(failoverRisks(topology, Map.of(id(0), readOnly, id(3), readOnly)))
                 .doesNotContain(refuses);
+        Plan failover =
+                FailoverPlanner.plan(ClusterPicture.of(topology), new FailoverRequest(id(0), Optional.empty(), false));
+        assertThat(Harm.of(refuses, failover, topology)).contains(Harm.STOP_WRITES);
     }
 
     private static ServerState withSettings(Map<String, String> settings) {

@@ -28,6 +28,15 @@ class FailoverOutlookTest {
         assertThat(twoLost.hindrance()).isEqualTo(Obstacle.NO_QUORUM);
     }
 
+    @Test
+    void aSentinelThatFindsNoReplicaToPromoteIsNoSpareLeader() {
+        assertThat(outlook(new Sentinels(3).lockedOut(1)).spare()).isEqualTo(1);
+
+        FailoverOutlook oneLeader = outlook(new Sentinels(3).lockedOut(1, 2));
+        assertThat(oneLeader.hindrance()).isEqualTo(Obstacle.NONE);
+        assertThat(oneLeader.spare()).isZero();
+    }
+
     /** Sentinels were replaced: the oldest lists four dead ones and is never elected, the next one just so. */
     @Test
     void eachSentinelElectsByItsOwnList() {

@@ -35,6 +35,7 @@ public final class Sentinels {
     private String otherName = "";
     private Sentinels others = this;
     private final Map<Integer, Integer> deadKnownTo = new TreeMap<>();
+    private final Set<Integer> lockedOut = new TreeSet<>();
     private final Set<Integer> refusing = new TreeSet<>();
 
     public Sentinels(int number) {
@@ -49,6 +50,12 @@ public final class Sentinels {
     /** One of them lists so many more that are dead. */
     public Sentinels knowingDead(int which, int more) {
         deadKnownTo.put(which, more);
+        return this;
+    }
+
+    /** These cannot log in to the replicas, and consider them down. */
+    public Sentinels lockedOut(Integer... which) {
+        lockedOut.addAll(Arrays.asList(which));
         return this;
     }
 
@@ -158,7 +165,10 @@ public final class Sentinels {
         List<ReplicaReport> replicas = new ArrayList<>();
         for (int host : isSwitched ? List.of(1, 3) : List.of(2, 3)) {
             replicas.add(new ReplicaReport(
-                    instance(server(host), "run" + (hasAlias ? 2 : host), replicaFlags),
+                    instance(
+                            server(host),
+                            "run" + (hasAlias ? 2 : host),
+                            lockedOut.contains(sentinel) ? "s_down,slave" : replicaFlags),
                     Optional.of(server(followed == 0 ? first : followed)),
                     linkDownMillis,
                     priority,

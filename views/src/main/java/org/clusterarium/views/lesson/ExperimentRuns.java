@@ -12,6 +12,8 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** The experiments that have begun on the lab of a lesson. They count by identity, because two pages can have equal ones. */
 final class ExperimentRuns {
+    private static final int HOPELESS_SECONDS = 120;
+
     private final Map<Experiment, ExperimentDriver> drivers = new IdentityHashMap<>();
     private final Set<Experiment> failed = Collections.newSetFromMap(new IdentityHashMap<>());
     private long droppedEndMicros;
@@ -53,6 +55,17 @@ final class ExperimentRuns {
                                 .hasPromotedBy(
                                         moment.timeline().orElseThrow(),
                                         moment.timeMicros().get()));
+    }
+
+    /** Skips each condition that has not come true for two minutes. A remote has no key for the button Skip. */
+    void skipHopeless(long nowMicros) {
+        all().stream()
+                .filter(driver -> driver.run()
+                        .waitsFor()
+                        .filter(Experiment.Until.class::isInstance)
+                        .isPresent())
+                .filter(driver -> driver.run().waitedSeconds(nowMicros) >= HOPELESS_SECONDS)
+                .forEach(ExperimentDriver::skip);
     }
 
     /** Whether the last run of an experiment has not failed. One that has failed would probably fail again, so a presentation goes past it. */

@@ -90,11 +90,16 @@ public final class ExperimentWords {
     /** What was done to hosts and the network so far; empty if nothing was. */
     String faults(Experiment experiment, ExperimentRun run) {
         FaultWords words = new FaultWords(texts.locale());
-        return experiment.steps().stream()
-                .limit(run.done())
-                .filter(Experiment.Do.class::isInstance)
-                .map(step -> words.done(((Experiment.Do) step).fault(), NodeId::shortForm))
+        return run.injected().entrySet().stream()
+                .map(done -> words.done(
+                        done.getValue(), node -> name(experiment.steps().get(done.getKey()), node)))
                 .collect(Collectors.joining(" · "));
+    }
+
+    private String name(Experiment.Step step, NodeId node) {
+        return step instanceof Experiment.DoToNode named
+                ? texts.get("node", named.host(), named.number())
+                : node.shortForm();
     }
 
     private String waitsFor(Experiment.Step step) {

@@ -416,9 +416,10 @@ public final class LessonViewModel {
 
     /**
      * The next step of a presentation: the rest of a long page, its experiment, answer or check, then the next page, and after the last page the next lesson. It skips only a
-     * failed experiment: while one runs, or waits for its lab, it only scrolls and ends a pause.
+     * failed experiment, or a condition after two minutes. Otherwise, while one runs, or waits for its lab, it only scrolls and ends a pause.
      */
     public void goForward() {
+        lab.ifPresent(own -> runs.skipHopeless(own.nowMicros()));
         if (isRunning() && !moment.playing().get()) {
             moment.togglePlaying();
         }

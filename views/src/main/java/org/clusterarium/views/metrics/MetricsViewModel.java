@@ -131,7 +131,8 @@ public final class MetricsViewModel {
     private static Map<BusMessageType, List<Point>> messages(
             Timeline timeline, long from, long to, boolean isInferred) {
         long firstSecond = Math.max(from, timeline.startMicros()) / SECOND_MICROS + 1;
-        long endSecond = to / SECOND_MICROS;
+        // the polls of the next second still add messages to the newest one
+        long endSecond = (isInferred ? Math.min(to, timeline.endMicros() - SECOND_MICROS) : to) / SECOND_MICROS;
         Map<Long, TrafficCount> bySecond = new TreeMap<>();
         Map<BusMessageType, List<Point>> answer = new EnumMap<>(BusMessageType.class);
         for (TrafficCount count : timeline.trafficCounts(firstSecond * SECOND_MICROS, endSecond * SECOND_MICROS)) {

@@ -93,6 +93,9 @@ public final class IncidentWords {
                         : fact.timeMicros() >= from)
                 // refused writes come first, and only a long "cluster down" follows them
                 .filter(fact -> !(refusals > 0 && fact instanceof IncidentFact.ClusterDown))
+                // with several failed masters, the sentences are theirs
+                .filter(fact -> !(refusals > 1
+                        && (fact instanceof IncidentFact.ReplicaFailed || fact instanceof IncidentFact.WithoutReplica)))
                 .limit(sentences
                         + change.stream().count()
                         + incident.facts().stream()

@@ -205,7 +205,7 @@ public final class PlanWords {
             case Risk.SuccessorRefuses(var replica, var refusesWrites) ->
                 new Object[] {names.apply(replica), refusesWrites ? 1 : 0};
             case Risk.SuccessorLacksUsers(var replica, var master, var users) -> of(replica, master, users);
-            case Risk.OldMasterLockedOut(var master, var replica) -> of(master, replica);
+            case Risk.FollowerLockedOut(var node, var successor) -> of(node, successor);
             case Risk.TargetLacksUsers(var target, var source, var users) -> of(target, source, users);
             case Risk.FailoverBlocked(var replica) -> of(replica);
             case Risk.FailoverNotBlocked(var replica, var master) -> of(replica, master);

@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Condition;
 import org.clusterarium.model.lesson.Experiment;
+import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
 import org.clusterarium.model.watch.NewLab;
@@ -266,6 +267,25 @@ class LessonViewModelTest {
         lesson.skip(experiment);
 
         assertThat(lesson.isRevealed()).isTrue();
+    }
+
+    @Test
+    void aRemoteSkipsAConditionOnlyAfterTwoMinutes() {
+        lesson.open(given());
+        moment.deployment().set(Optional.of(sample));
+        lesson.turnPage(1);
+        Experiment experiment = lesson.current().experiment().orElseThrow();
+        lesson.begin(experiment);
+        lesson.pulse(1_000_000);
+        ExperimentRun run = lesson.run(experiment).orElseThrow();
+
+        sample.setNow(sample.nowMicros() + 119_000_000);
+        lesson.goForward();
+        assertThat(run.hasSkippedCondition()).isFalse();
+
+        sample.setNow(sample.nowMicros() + 1_000_000);
+        lesson.goForward();
+        assertThat(run.hasSkippedCondition()).isTrue();
     }
 
     @Test

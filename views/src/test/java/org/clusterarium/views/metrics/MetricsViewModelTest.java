@@ -92,6 +92,23 @@ class MetricsViewModelTest {
     }
 
     @Test
+    void theNewestSecondOfRealServersIsNotChartedBeforeItsNextPoll() {
+        SampleDeployment sample = new SampleDeployment(SampleDeployment.END);
+        sample.setKind(DeploymentKind.REMOTE);
+        moment.deployment().set(Optional.of(sample));
+
+        metrics.pulse(FRAME);
+
+        assertThat(metrics.data()
+                        .get()
+                        .messagesPerSecond()
+                        .get(BusMessageType.PING)
+                        .getLast()
+                        .timeMicros())
+                .isEqualTo(SampleDeployment.END - 2_000_000);
+    }
+
+    @Test
     void gathersAtMostFourTimesPerSecond() {
         SampleDeployment sample = new SampleDeployment(SampleDeployment.KILL);
         moment.deployment().set(Optional.of(sample));

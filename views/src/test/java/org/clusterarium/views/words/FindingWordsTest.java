@@ -107,6 +107,8 @@ class FindingWordsTest {
         List<IncidentFact> facts = List.of(
                 new IncidentFact.MasterFailed(0, first),
                 new IncidentFact.WritesRefused(0, 5_461, end),
+                new IncidentFact.ReplicaFailed(0, SampleDeployment.HOST01_6382),
+                new IncidentFact.WithoutReplica(0, SampleDeployment.HOST03_6381, end),
                 new IncidentFact.MasterFailed(0, second),
                 new IncidentFact.WritesRefused(0, 5_462, end),
                 new IncidentFact.Returned(9_000_000, first),

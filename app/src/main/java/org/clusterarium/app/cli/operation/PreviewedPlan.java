@@ -140,6 +140,13 @@ public record PreviewedPlan(
         return switch (risk) {
             case Risk.WritesStop stop ->
                 refused("--stop-writes", PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
+            case Risk.SuccessorRefuses successor ->
+                refused(
+                        "--stop-writes",
+                        PlanObstacle.REFUSES,
+                        successor.replica(),
+                        "writes",
+                        "its ACL lets no user write");
             case Risk.KeysMissing lack ->
                 refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
             case Risk.Memory(var successor, var used, var maxBytes, var guess) ->

@@ -200,7 +200,9 @@ public final class WizardForms {
         form.sentence("explain.hangs", hangs.and(request.needsVotes().not()));
         form.check("unheard", request.takeover());
         form.showFieldWhile("unheard", hangs.and(request.needsVotes().not()));
-        form.sentence("explain.force", dead.and(request.needsVotes()));
+        form.sentence(
+                "explain.force",
+                dead.and(request.needsVotes()).and(request.takeover().not()));
         form.sentence("explain.alone", dead.and(request.needsVotes().not()));
         form.check("takeover", request.takeover());
         form.showFieldWhile("takeover", dead.and(request.needsVotes()));

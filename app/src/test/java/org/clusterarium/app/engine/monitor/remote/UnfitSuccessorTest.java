@@ -210,17 +210,21 @@ class UnfitSuccessorTest {
     }
 
     @Test
-    void thePreviewOfAFailoverNamesAWrongMasterauthOfTheOldMaster() {
-        try (TestDeployment group = TestDeployment.replicated(TestServer.REDIS_7, 1);
+    void thePreviewOfAFailoverNamesEachServerWithAWrongMasterauth() {
+        try (TestDeployment group = TestDeployment.replicated(TestServer.REDIS_7, 2);
                 RemoteSession session = open(group.server(0), journals)) {
             NodeId master = id(group.server(0));
             NodeId replica = id(group.server(1));
-            Risk lockedOut = new Risk.OldMasterLockedOut(master, replica);
+            Risk lockedOut = new Risk.FollowerLockedOut(master, replica);
             Await.until("the replica is known", () -> session.latest().answers(replica));
             assertThat(risksOfFailover(session, master, replica)).doesNotContain(lockedOut);
 
             group.send(0, "CONFIG", "SET", "masterauth", "outdated");
-            assertThat(risksOfFailover(session, master, replica)).contains(lockedOut);
+            group.send(2, "CONFIG", "SET", "masterauth", "outdated");
+            NodeId other = id(group.server(2));
+            Await.until("the other replica is known", () -> session.latest().answers(other));
+            assertThat(risksOfFailover(session, master, replica))
+                    .contains(lockedOut, new Risk.FollowerLockedOut(other, replica));
         }
     }
 

@@ -1,0 +1,51 @@
+package org.clusterarium.views.lesson;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.lesson.Experiment;
+import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.views.SampleDeployment;
+import org.junit.jupiter.api.Test;
+
+class ExperimentWordsTest {
+    private static final long NOW = SampleDeployment.START;
+
+    private final SampleDeployment lab = new SampleDeployment(NOW);
+    private final ExperimentWords words = new ExperimentWords(Locale.ENGLISH);
+
+    private DeploymentSnapshot afterLosing(long writes) {
+        DeploymentSnapshot calm = lab.timeline().snapshotAt(NOW);
+        return new DeploymentSnapshot(
+                NOW,
+                calm.topology(),
+                calm.hosts(),
+                calm.nodes(),
+                calm.health(),
+                new ProbeReport(9_000, 0, OptionalLong.of(writes), List.of()),
+                calm.views());
+    }
+
+    @Test
+    void writesThatAnEarlierExperimentHasLostDoNotCount() {
+        ExperimentRun run = new ExperimentRun(Experiment.read("heal", 1), lab::nodes, afterLosing(1_035), NOW);
+
+        assertThat(run.result(afterLosing(1_035), NOW).lost()).hasValue(0);
+        assertThat(words.outcome(run.result(afterLosing(1_040), NOW))).contains("5 acknowledged writes were lost.");
+    }
+
+    @Test
+    void theFaultOfASingleNodeIsListed() {
+        Experiment experiment = Experiment.read("kill host03 node 2\nheal", 1);
+        ExperimentRun run = new ExperimentRun(experiment, lab::nodes, afterLosing(0), NOW);
+
+        run.advance(afterLosing(0), lab.timeline(), NOW);
+        run.advance(afterLosing(0), lab.timeline(), NOW);
+
+        assertThat(words.faults(experiment, run)).containsSubsequence("node 2 of host03", "all faults ended");
+    }
+}
