@@ -94,7 +94,7 @@ final class WindowJob {
                         new RemoteConnections(window, environment.properties(), environment.variables());
                 WindowNotifications notifications = new WindowNotifications(
                         window, new ChannelsFile(environment.settingsFile()), connections::isOpen);
-                FleetWatch fleet = new FleetWatch(connections::suppression)) {
+                FleetWatch fleet = new FleetWatch(connections::suppression, true)) {
             fleet.onStatus(connections::record);
             fleet.onStatus(notifications::note);
             ProgramActions program =

@@ -228,6 +228,15 @@ class ChronicleTest {
     }
 
     @Test
+    void aFailoverJustAfterTheSwitchOfAMigrationIsListed() throws IOException {
+        operations.add(new Change.Operated(START, START + 1_000_000, PlanKind.MIGRATION, true, "", 0));
+        store.put("shop", state(START + 4_000_000, FIRST, SECOND));
+        store.put("shop", state(START + 5_000_000, SECOND, FIRST));
+
+        assertThat(read().changes()).hasAtLeastOneElementOfType(Change.MasterReplaced.class);
+    }
+
+    @Test
     void anOwnFailoverIsOneEntryAndNoIncident() throws IOException {
         operations.add(new Change.Operated(START, START + 2_000_000, PlanKind.FAILOVER, true, "", 0));
         store.put("shop", state(START, FIRST, SECOND));

@@ -30,13 +30,23 @@ public final class FleetWatch implements Fleet, AutoCloseable {
 
     private final Function<String, AlarmSuppression> suppressions;
     private final List<Consumer<DeploymentStatus>> listeners = new CopyOnWriteArrayList<>();
+    private final boolean asksForPasswords;
     private final Thread thread;
     private volatile Map<Deployment, WatchedDeployment> watched = Map.of();
     private volatile boolean isClosed;
 
     /** @param suppressions what the user has decided about a deployment, by its name; must not block */
     public FleetWatch(Function<String, AlarmSuppression> suppressions) {
+        this(suppressions, false);
+    }
+
+    /**
+     * @param asksForPasswords whether a person is asked for missing passwords, as in the window. The time until the first login is then no incident. A collector
+     *     that cannot log in must raise an alarm
+     */
+    public FleetWatch(Function<String, AlarmSuppression> suppressions, boolean asksForPasswords) {
         this.suppressions = suppressions;
+        this.asksForPasswords = asksForPasswords;
         thread = Thread.ofVirtual().name("fleet").start(this::run);
     }
 
@@ -46,7 +56,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         for (Deployment one : all) {
             if (one.kind() != DeploymentKind.RECORDING) {
                 WatchedDeployment known = watched.get(one);
-                next.put(one, known == null ? new WatchedDeployment(one) : known);
+                next.put(one, known == null ? new WatchedDeployment(one, asksForPasswords) : known);
             }
         }
         watched = next;

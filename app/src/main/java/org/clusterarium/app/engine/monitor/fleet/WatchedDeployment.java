@@ -11,6 +11,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Diagnosis;
@@ -54,10 +55,13 @@ final class WatchedDeployment {
     private long pulsedMicros = TimeUnit.NANOSECONDS.toMicros(openedNanos);
     private OptionalLong evaluatedMicros = OptionalLong.empty();
     private boolean isOperating;
+    private boolean mayAwaitPassword;
     private volatile Optional<DeploymentStatus> status = Optional.empty();
 
-    WatchedDeployment(Deployment deployment) {
+    /** @param asksForPasswords whether the time until the first login is no incident */
+    WatchedDeployment(Deployment deployment, boolean asksForPasswords) {
         this.deployment = deployment;
+        mayAwaitPassword = asksForPasswords;
         monitor = new Monitor(deployment, Thread::startVirtualThread);
         recordedAtStart = read(history -> RecordedDay.read(history, name(), deployment.nowMicros()));
     }
@@ -128,10 +132,19 @@ final class WatchedDeployment {
         Diagnosis made = monitor.judge().diagnose(now, deployment, true, latencies.slow());
         HealthVerdict verdict = HealthJudge.verdict(made, now, underWay, suppression);
         lastTracked = now;
-        tracker.note(now, verdict.health());
+        trackIncidents(now, verdict.health());
         servers = made.observation();
         status = Optional.of(log.note(name(), now, servers, verdict, tracker.incidents()));
         return status;
+    }
+
+    /** Without a keychain, each start of the program begins without the password. That says nothing about the servers. */
+    private void trackIncidents(DeploymentSnapshot poll, Health health) {
+        mayAwaitPassword &= !Monitor.isAnswering(poll);
+        if (!mayAwaitPassword
+                || deployment.remote().flatMap(RemoteConnection::loginTrouble).isEmpty()) {
+            tracker.note(poll, health);
+        }
     }
 
     private void noticeSleep(long clockMicros) {
@@ -149,14 +162,14 @@ final class WatchedDeployment {
             deployment
                     .timeline()
                     .snapshots(lastTracked.timeMicros() + 1, now.timeMicros())
-                    .forEach(missed -> tracker.note(missed, health));
+                    .forEach(missed -> trackIncidents(missed, health));
         }
     }
 
     /** Tracks a poll that does not change the health state. Returns a new status only if the incidents have changed. */
     private Optional<DeploymentStatus> track(DeploymentSnapshot now, DeploymentStatus before) {
         lastTracked = now;
-        tracker.note(now, before.verdict().health());
+        trackIncidents(now, before.verdict().health());
         if (tracker.incidents().equals(before.incidents())) {
             return Optional.empty();
         }

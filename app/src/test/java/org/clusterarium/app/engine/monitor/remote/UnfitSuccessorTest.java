@@ -229,6 +229,25 @@ class UnfitSuccessorTest {
     }
 
     @Test
+    void aMissingPasswordIsAnIncidentOnlyWhereNoPersonIsAsked() {
+        try (RedisProcess server = RedisProcess.start("--requirepass", "sesame");
+                RemoteSession session = WatchedOutagesTest.watch(server, journals);
+                FleetWatch window = new FleetWatch(name -> AlarmSuppression.NONE, true);
+                FleetWatch collector = new FleetWatch(name -> AlarmSuppression.NONE)) {
+            window.watch(List.of(session));
+            Await.until("the window has judged it", () -> !window.now().isEmpty());
+            collector.watch(List.of(session));
+
+            Await.until(
+                    "the collector has an incident",
+                    60,
+                    () -> collector.now().stream()
+                            .anyMatch(status -> !status.incidents().isEmpty()));
+            assertThat(window.now().getFirst().incidents()).isEmpty();
+        }
+    }
+
+    @Test
     void aMasterOfAClusterMustHaveThePasswordsOfTheOthers() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0);
                 RemoteSession session = open(cluster.server(0), journals)) {

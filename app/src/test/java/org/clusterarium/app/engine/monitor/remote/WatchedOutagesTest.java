@@ -79,16 +79,20 @@ class WatchedOutagesTest {
     }
 
     static RemoteSession open(RedisProcess seed, Path journals) {
+        RemoteSession session = watch(seed, journals);
+        Await.until("a server answers", () -> Monitor.isAnswering(session.latest()));
+        return session;
+    }
+
+    static RemoteSession watch(RedisProcess seed, Path journals) {
         ConnectionSettings settings = ConnectionSettings.to("test", List.of(seed.address()));
-        RemoteSession session = Sessions.watch(
+        return Sessions.watch(
                 settings,
                 SecretSupplier.NONE,
                 Optional.empty(),
                 Tunnel.NONE,
                 Audits.inTemporaryFolder(settings),
                 Optional.of(access -> OperationService.on(access, journals)));
-        Await.until("a server answers", () -> Monitor.isAnswering(session.latest()));
-        return session;
     }
 
     /** Surveys the servers as a monitor does, and returns the findings. */
