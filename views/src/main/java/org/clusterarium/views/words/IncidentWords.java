@@ -93,9 +93,7 @@ public final class IncidentWords {
                         : fact.timeMicros() >= from)
                 // refused writes come first, and only a long "cluster down" follows them
                 .filter(fact -> !(refusals > 0 && fact instanceof IncidentFact.ClusterDown))
-                // with several failed masters, the sentences are theirs
-                .filter(fact -> !(refusals > 1
-                        && (fact instanceof IncidentFact.ReplicaFailed || fact instanceof IncidentFact.WithoutReplica)))
+                .filter(fact -> refusals < 2 || !isMinorBesideFailedMasters(fact))
                 .limit(sentences
                         + change.stream().count()
                         + incident.facts().stream()
@@ -125,6 +123,14 @@ public final class IncidentWords {
                         Stream.concat(first.stream(), rest).map(fact -> sentence(incident, fact)),
                         outages(incident).stream())
                 .collect(Collectors.joining(texts.get("between")));
+    }
+
+    /** Such facts would crowd out a second failed master. The return of only one master would read as if the other had stayed away. */
+    private static boolean isMinorBesideFailedMasters(IncidentFact fact) {
+        return fact instanceof IncidentFact.ReplicaFailed
+                || fact instanceof IncidentFact.WithoutReplica
+                || fact instanceof IncidentFact.Returned
+                || fact instanceof IncidentFact.Restarted;
     }
 
     /** Whether the cluster was down for longer than in an ordinary failover, or is still down although the failed masters were replaced. */

@@ -117,6 +117,10 @@ class FindingWordsTest {
         IncidentWords words = new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC);
 
         assertThat(words.summary(incident)).contains("5,461 slots", "5,462 slots", "had no keys", "had 1,000.");
+        List<IncidentFact> bothBack = List.of(
+                facts.get(0), facts.get(1), facts.get(5), facts.get(6), new IncidentFact.Returned(10_000_000, second));
+        assertThat(words.summary(new Incident(0, end, HealthState.OUTAGE, bothBack, Map.of())))
+                .doesNotContain("was back");
         assertThat(words.title(new Notification(Notification.Kind.RECOVERED, "shop", HealthState.HEALTHY, incident)))
                 .isEqualTo("An incident of shop is over, but keys are missing. Its state is now: Healthy.");
     }
