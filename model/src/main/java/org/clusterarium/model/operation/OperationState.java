@@ -231,17 +231,7 @@ public final class OperationState {
     public boolean isOutdated() {
         return steps(StepStatus.FAILED).stream()
                 .flatMap(step -> reason(step.number()).stream())
-                .flatMap(Reason::all)
-                .anyMatch(reason -> switch (reason.what()) {
-                    case ROLE_CHANGED,
-                            LIVES_AGAIN,
-                            EMPTIED_SINCE,
-                            LAST_COPY,
-                            MASTER_IS_EMPTY,
-                            IMPORT_WOKE,
-                            SLOT_TAKEN -> true;
-                    default -> false;
-                });
+                .anyMatch(Remedy::needsNewPlan);
     }
 
     /** The doubts about keys that also hold for a rollback of this operation. */

@@ -70,15 +70,7 @@ public final class IncidentWords {
                 .count();
         // each further master that has failed needs a sentence for itself and one for its slots
         long sentences = Math.max(MAX_SUMMARY_SENTENCES, 2 * Math.min(refusals, MAX_LISTED));
-        long from = incident.silence()
-                .filter(any -> !incident.isRefusing())
-                // a split brain after a failover is what matters now
-                .or(() -> incident.ongoingOutageFinding()
-                        .filter(any -> incident.refusalMicros().isPresent()))
-                .map(IncidentFact::timeMicros)
-                .or(() -> incident.outage().map(any -> incident.headlineMicros()))
-                .map(start -> start - EXACT_MICROS)
-                .orElse(Long.MIN_VALUE);
+        long from = summaryStartMicros(incident);
         Optional<IncidentFact> change = incident.facts().reversed().stream()
                 .filter(fact ->
                         fact instanceof IncidentFact.OwnChange && fact.timeMicros() <= incident.headlineMicros())
@@ -123,6 +115,19 @@ public final class IncidentWords {
                         Stream.concat(first.stream(), rest).map(fact -> sentence(incident, fact)),
                         outages(incident).stream())
                 .collect(Collectors.joining(texts.get("between")));
+    }
+
+    /** The summary leaves out the facts before this moment, which precede its main event. */
+    private static long summaryStartMicros(Incident incident) {
+        return incident.silence()
+                .filter(any -> !incident.isRefusing())
+                // a split brain after a failover is what matters now
+                .or(() -> incident.ongoingOutageFinding()
+                        .filter(any -> incident.refusalMicros().isPresent()))
+                .map(IncidentFact::timeMicros)
+                .or(() -> incident.outage().map(any -> incident.headlineMicros()))
+                .map(start -> start - EXACT_MICROS)
+                .orElse(Long.MIN_VALUE);
     }
 
     /** Such facts would crowd out a second failed master. The return of only one master would read as if the other had stayed away. */
