@@ -52,6 +52,7 @@ public record Notice(Kind kind, List<Object> facts) {
         SPOOL_DAMAGED(Level.NOTE),
         STILL_READ_ONLY(Level.NOTE),
         SAVED_RIGHTS(Level.NOTE),
+        FILES_UPDATED(Level.NOTE),
         SOURCE_IS_REPLICA(Level.NOTE),
         NO_REPLICAS(Level.NOTE),
         NO_PASSWORD(Level.NOTE),

@@ -113,6 +113,9 @@ public final class MigrationRun implements Migration {
                     permission.run();
                     switchIfDue(Objects.requireNonNull(direction));
                     from.retryOpen();
+                    if (from.hasOutdatedFiles()) {
+                        from.updateFiles().forEach(progress::note);
+                    }
                 }
             } finally {
                 Optional.ofNullable(direction).ifPresent(Direction::close);
@@ -362,7 +365,7 @@ public final class MigrationRun implements Migration {
             from.deleteUser().forEach(progress::note);
             current.streams.goal(from.links()).ifPresent(goal -> Pace.await(BETWEEN_TRIES_MILLIS, goal::isOnDisk));
             if (folder.record().switches() > 1) {
-                from.savedRights().ifPresent(progress::note);
+                from.updateFiles().forEach(progress::note);
             }
         });
     }

@@ -210,10 +210,10 @@ public final class MigrationService {
                 notes.addAll(cleanUp(oldSide, slots));
             }
             if (wasClosed) {
-                activeSide.savedRights().ifPresent(notes::add);
+                notes.addAll(activeSide.updateFiles());
             }
             if (reopens && switches > 0) {
-                oldSide.savedRights().ifPresent(notes::add);
+                notes.addAll(oldSide.updateFiles());
             }
             activeSide.stillClosed().ifPresent(notes::add);
             oldSide.stillClosed().ifPresent(notes::add);
@@ -283,7 +283,7 @@ public final class MigrationService {
             }
             oldSide.openMasters();
             List<Notice> notes = new ArrayList<>(cleanUp(oldSide, HashSlot.COUNT));
-            oldSide.savedRights().ifPresent(notes::add);
+            notes.addAll(oldSide.updateFiles());
             oldSide.stillClosed().ifPresent(notes::add);
             folder.delete().ifPresent(notes::add);
             return notes;

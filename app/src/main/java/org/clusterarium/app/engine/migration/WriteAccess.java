@@ -42,6 +42,7 @@ final class WriteAccess implements AutoCloseable {
     private final Links links;
     private final String password = UUID.randomUUID().toString();
     private long triedMillis = Pace.millis();
+    private boolean hasOutdatedFiles;
     /** Rules for the commands of modules that write, but are not in the category @write. */
     private String uncategorised = "";
 
@@ -203,6 +204,7 @@ final class WriteAccess implements AutoCloseable {
         change(layout, rights -> setUser(rights.user(), rights.commands()));
         layout.servers().forEach(server -> requireRights(server, user -> user));
         change(layout, WriteAccess::deleteBackup);
+        hasOutdatedFiles = true;
         Set<Rights> given =
                 layout.servers().stream().flatMap(this::savedRightsAt).collect(Collectors.toSet());
         folder.save(folder.record()
@@ -228,19 +230,18 @@ final class WriteAccess implements AutoCloseable {
         }
     }
 
-    /** Returns a notice that lists the servers with a configuration or ACL file, in which they may have saved the changed users. */
-    Optional<Notice> savedRights() {
-        String servers = side.lastLayout().servers().stream()
-                .filter(server -> !links.info(server, "server")
-                                .text("config_file")
-                                .orElse("")
-                                .isEmpty()
-                        || links.tryAsk(server, NodeCommand.of("CONFIG", "GET", "aclfile")).texts().stream()
-                                .skip(1)
-                                .anyMatch(path -> path.length > 0))
-                .map(NodeAddress::hostAndPort)
-                .collect(Collectors.joining(", "));
-        return Optional.of(Notice.of(Notice.Kind.SAVED_RIGHTS, servers)).filter(any -> !servers.isEmpty());
+    /** Whether {@link #open} has given rights back since the last {@link #updateFiles}. */
+    boolean hasOutdatedFiles() {
+        return hasOutdatedFiles;
+    }
+
+    /** Lets the writable servers replace read-only rights in their files. Call it after {@link #deleteUser}, so that they do not save that user. */
+    List<Notice> updateFiles() {
+        hasOutdatedFiles = false;
+        return new RightsFiles(links)
+                .save(side.lastLayout().servers().stream()
+                        .filter(server -> savedRightsAt(server).findAny().isEmpty())
+                        .toList());
     }
 
     /**

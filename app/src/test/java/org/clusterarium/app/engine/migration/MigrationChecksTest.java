@@ -255,13 +255,55 @@ class MigrationChecksTest {
         Path users = Files.createFile(folder.resolve("users.acl"));
         try (MigrationServers saving = MigrationServers.single(TestServer.REDIS_7, "--aclfile", users.toString())) {
             migrate(0, saving.address() + " NEW --switch", "[OK]");
-            saving.run("ACL SAVE");
+            saving.run("ACL SAVE; CONFIG RESETSTAT");
             migrate(0, saving.address() + " NEW --finish --reopen", "in a file: " + saving.address(), "CONFIG REWRITE");
             saving.server(saving.seed()).kill();
             saving.server(saving.seed()).startAgain();
             assertThat(saving.ask("SET", "a", 1).complaint()).startsWith("NOPERM");
             migrate(0, saving.address() + " --finish --reopen", "[OK]");
             saving.run("SET a 1");
+        }
+    }
+
+    @Test
+    void aConfigurationFileIsRewrittenOnlyIfItsServerHasDoneThatBefore() throws Exception {
+        Path file = Files.writeString(folder.resolve("redis.conf"), "# kept by hand\n");
+        try (RedisProcess server = RedisProcess.startWithFile(file)) {
+            String sides = server.address().hostAndPort() + " NEW ";
+            migrate(0, sides + "--switch", "[OK]");
+            migrate(0, sides + "--finish --reopen", "may have saved");
+            assertThat(file).hasContent("# kept by hand");
+
+            migrate(0, sides + "--switch", "[OK]");
+            server.send("CONFIG", "REWRITE");
+            assertThat(file).content().contains("user clusterarium-migration:default");
+            migrate(0, sides + "--finish --reopen", "have now saved");
+            assertThat(file)
+                    .content()
+                    .containsPattern("user default .*[+]@all\\R")
+                    .doesNotContain("clusterarium-migration");
+        }
+    }
+
+    @Test
+    void aServerThatSavedItsReadOnlyRightsKeepsTheWritesOfTheWayBackAtARestart() throws Exception {
+        Path users = Files.createFile(folder.resolve("users.acl"));
+        try (MigrationServers saving = MigrationServers.single(
+                TestServer.REDIS_7, "--appendonly", "yes", "--appendfsync", "always", "--aclfile", users.toString())) {
+            try (Running running = new Running(migrations, saving, young)) {
+                running.switchOver();
+                saving.run("ACL SAVE");
+                young.run("SET later 1");
+                running.switchOver();
+                running.await("the file is updated", () -> running.notes().contains(Kind.FILES_UPDATED));
+                assertThat(running.notes()).doesNotContain(Kind.SAVED_RIGHTS);
+            }
+            saving.server(saving.seed()).kill();
+            saving.server(saving.seed()).startAgain();
+
+            assertThat(saving.ask("GET", "later").text()).contains("1");
+            saving.run("SET a 1");
+            assertThat(saving.ask("ACL", "USERS").items()).hasSize(1);
         }
     }
 

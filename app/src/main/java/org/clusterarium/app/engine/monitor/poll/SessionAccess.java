@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.WorkGateway;
 import org.clusterarium.app.engine.monitor.survey.Inspector;
+import org.clusterarium.app.engine.monitor.survey.ReadOnlyPeriods;
 import org.clusterarium.app.engine.monitor.survey.Survey;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -34,8 +35,14 @@ import org.clusterarium.model.topology.SentinelReports;
  * @param secrets the logins with which servers log in to each other
  * @param guide knows the current addresses of the nodes
  * @param nowMicros the deployment's clock
+ * @param readOnly what the session's surveys remember of a migration
  */
-public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide guide, LongSupplier nowMicros) {
+public record SessionAccess(
+        WorkGateway gateway, SecretSupplier secrets, Guide guide, LongSupplier nowMicros, ReadOnlyPeriods readOnly) {
+    public SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide guide, LongSupplier nowMicros) {
+        this(gateway, secrets, guide, nowMicros, new ReadOnlyPeriods());
+    }
+
     /** Where the nodes are, as far as the session knows now. */
     public interface Guide {
         /** Reachable addresses of all nodes, the seeds first. */
@@ -108,6 +115,7 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
         return new Inspector(gateway.forPolling(), guide.routes(), nowMicros)
                 .watchedBy(guide.sentinels())
                 .recalling(guide.polled().topology())
+                .recalling(readOnly)
                 .withProgress(progress)
                 .at(guide.nodes(), guide.hosts(), measures);
     }

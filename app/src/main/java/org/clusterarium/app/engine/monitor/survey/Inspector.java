@@ -72,9 +72,6 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Adds to a {@link Survey} what checks and plans need: the configuration of the nodes, and what their slots hold. Blocks, and asks all nodes in parallel. */
 public final class Inspector {
-    /** A refused write counts for this long as a sign that a client still tries to write. */
-    private static final Duration STILL_WRITTEN = Duration.ofMinutes(1);
-
     private final ClusterGateway gateway;
     private final AddressMap routes;
     private final LongSupplier nowMicros;
@@ -86,6 +83,7 @@ public final class Inspector {
     private SurveyProgress progress = SurveyProgress.NONE;
     private volatile int nodes;
     private ClusterTopology polled = ClusterTopology.EMPTY;
+    private Optional<ReadOnlyPeriods> readOnly = Optional.empty();
 
     /**
      * @param gateway a gateway that takes reachable addresses; this class does not close it
@@ -108,6 +106,12 @@ public final class Inspector {
     /** Adds what the polls of a session know about the roles of servers that no longer answer. */
     public Inspector recalling(ClusterTopology known) {
         polled = known;
+        return this;
+    }
+
+    /** Adds what earlier surveys have seen of a migration. A single survey counts all recent refusals of writes, also those of the switch. */
+    public Inspector recalling(ReadOnlyPeriods known) {
+        readOnly = Optional.of(known);
         return this;
     }
 
@@ -341,9 +345,9 @@ public final class Inspector {
             List<NodeReply> logins = queries.ask(node, ReplicaLogin.COMMANDS);
             if (all.stream().anyMatch(user -> MigrationUsers.originalOf(user).isPresent())
                     && (logins.isEmpty() || !AclProbes.areRightsRestored(logins.getLast()))) {
-                configuration.put(
-                        WriteCheck.READ_ONLY_AND_WRITTEN,
-                        Boolean.toString(new AclProbes(queries, node).hasDeniedWrites(STILL_WRITTEN)));
+                configuration.put(WriteCheck.READ_ONLY_AND_WRITTEN, Boolean.toString(isStillWritten(node)));
+            } else if (!all.isEmpty()) {
+                readOnly.ifPresent(known -> known.noteWritable(node));
             }
 
             Set<String> unusable = logins.isEmpty() ? Set.of() : AclProbes.unusableUsers(logins.getLast());
@@ -358,6 +362,12 @@ public final class Inspector {
             configuration.putAll(ReplicaLogin.settings(logins));
         }
         return configuration;
+    }
+
+    private boolean isStillWritten(NodeAddress server) {
+        Duration within = readOnly.map(known -> known.noteReadOnly(server, nowMicros.getAsLong()))
+                .orElse(ReadOnlyPeriods.STILL_WRITTEN);
+        return new AclProbes(queries, server).hasDeniedWrites(within);
     }
 
     /** Reads the configuration parameters. Servers before 7.0 accept only one per CONFIG GET, as do some that merely report a newer version. */
