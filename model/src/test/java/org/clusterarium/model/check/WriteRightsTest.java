@@ -21,11 +21,19 @@ class WriteRightsTest {
         "~* +@all, ~* -@all +get +set, true",
         "~* -@all +set, ~* -@all +set, false",
         "~* +@all, ~* -@all +@string +@hash, false",
-        "~* +@all, ~* +@all -@write (~cart:* +@write), false",
+        "~* +@all, ~* +@all -@write (~cart:* +@write), true",
+        "~cart:* +@all, ~* +@all -@write (~cart:* +@write), false",
+        "~* +@all, ~cart:* +@all, true",
+        "~cart:* ~order:* +@all, ~cart:* %R~order:* +@all, true",
+        "~cart:7 ~cart:old:* +@all, %RW~cart:* +@all, false",
+        "~cart:* +@all, ~cart: +@all, true",
+        "~cart:* +@all, ~?art:* +@all, false",
+        "~* +@all (~log:* -@all +get), ~* +@all, false",
         // Redis 6.0 spells -@all +@read like this
         "~* -@all +@read +@hash +@bitmap +@geo -hset -setbit -geoadd, ~* -@all +@read, false"
     })
-    void aUserIsRefusedOnlyIfItSurelyLosesMostWriteCommands(String atMaster, String atReplica, boolean isRefused) {
+    void aUserIsRefusedOnlyIfItSurelyLosesMostWriteCommandsOfSomeKeys(
+            String atMaster, String atReplica, boolean isRefused) {
         assertThat(logins(atMaster).refusedAt(logins(atReplica))).isEqualTo(isRefused ? List.of("app") : List.of());
     }
 

@@ -29,7 +29,7 @@ record LoginGuard(ClusterGateway gateway, ClusterTopology now) {
     private void require(NodeId old, NodeId candidate, FailoverMode mode) {
         boolean isPlanned = mode == FailoverMode.ORDERLY && now.isUsable(old) && now.isUsable(candidate);
         if (isPlanned && login(old).isRefusedBy(login(candidate))) {
-            throw new RefusedException(PlanObstacle.OLD_MASTER_LOCKED_OUT, old, candidate);
+            throw new RefusedException(PlanObstacle.LOCKED_OUT, old, candidate);
         }
     }
 

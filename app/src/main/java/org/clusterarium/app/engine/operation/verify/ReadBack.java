@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.clusterarium.app.engine.operation.ServerFeatures;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.OldNames;
@@ -71,8 +72,11 @@ public final class ReadBack {
                     PlanStep.Meet _,
                     PlanStep.AwaitAgreement _,
                     PlanStep.Forget _ -> VIEWS;
-            case PlanStep.Failover _,
-                    PlanStep.AwaitReplica _,
+            case PlanStep.Failover failover ->
+                lockedOutFollower(failover.master(), failover.replica()).orElse(ROLES);
+            case SentinelStep.FailOver failover ->
+                lockedOutFollower(failover.master(), failover.replica()).orElseGet(() -> sentinels.check(failover));
+            case PlanStep.AwaitReplica _,
                     PlanStep.AwaitReturn _,
                     PlanStep.VerifyRestart _,
                     PlanStep.AwaitClients _,
@@ -104,6 +108,25 @@ public final class ReadBack {
 
     private static Verification passIf(boolean isChanged, NodeId node, Verification passed) {
         return isChanged ? passed : Verification.failed(PlanObstacle.NOT_CHANGED, node);
+    }
+
+    /** Finds a server that the new master refuses. It reports the planned role, and only its log would tell that it copies nothing. */
+    private Optional<Verification> lockedOutFollower(NodeId former, NodeId successor) {
+        List<NodeId> others = before.heirsOf(former).stream()
+                .map(ClusterNode::id)
+                .filter(replica -> !replica.equals(successor) && before.isUsable(replica))
+                .toList();
+        // the preflight has checked the old master, which may hang by now
+        ReplicaLogin master = others.isEmpty() ? ReplicaLogin.UNKNOWN : login(successor);
+        return others.stream()
+                .filter(replica -> login(replica).isRefusedBy(master))
+                .findFirst()
+                .map(replica -> Verification.unverified(PlanObstacle.LOCKED_OUT, replica, successor));
+    }
+
+    private ReplicaLogin login(NodeId server) {
+        return ReplicaLogin.of(
+                ReplicaLogin.settings(reader.send(reader.routes().addressOf(server), 0, ReplicaLogin.COMMANDS)));
     }
 
     private InfoReply info(NodeId node) {

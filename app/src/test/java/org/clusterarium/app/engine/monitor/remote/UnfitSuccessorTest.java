@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
+import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ReplicationFinding;
@@ -28,6 +29,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -225,6 +227,45 @@ class UnfitSuccessorTest {
             Await.until("the other replica is known", () -> session.latest().answers(other));
             assertThat(risksOfFailover(session, master, replica))
                     .contains(lockedOut, new Risk.FollowerLockedOut(other, replica));
+        }
+    }
+
+    @Test
+    void aFailoverIsNotVerifiedIfTheNewMasterRefusesAnotherReplica() {
+        try (TestDeployment group =
+                TestDeployment.replicated(TestServer.REDIS_7, 2).withSentinels(TestServer.REDIS_7, 1)) {
+            group.send(2, "CONFIG", "SET", "masterauth", "outdated");
+            Commands commands = new Commands(journals);
+            String sentinel = group.sentinels().getFirst().address().hostAndPort();
+
+            commands.execute(
+                    "sentinel",
+                    "failover",
+                    sentinel,
+                    "--to",
+                    group.server(1).address().hostAndPort(),
+                    "--yes");
+
+            assertThat(commands.said())
+                    .containsSubsequence(
+                            "not verified", group.server(2).address().port() + " cannot log in")
+                    .doesNotContain("[OK]");
+        }
+    }
+
+    @Test
+    void theWritesThatTheSwitchOfAMigrationRefusesAreNoOutage() {
+        try (RedisProcess server = RedisProcess.start();
+                RemoteSession session = open(server, journals)) {
+            server.send("ACL", "SETUSER", MigrationUsers.backupOf("default"), "+@all");
+            server.send("ACL", "SETUSER", "default", "-@write");
+            server.send("SET", "paused", "1");
+            assertThat(findings(session)).contains(new ServiceFinding.ReadOnly(List.of(id(server))));
+
+            Await.until("a client that stays is an outage", () -> {
+                server.send("SET", "late", "1");
+                return findings(session).contains(new ServiceFinding.WritesDenied(List.of(id(server))));
+            });
         }
     }
 
