@@ -167,8 +167,8 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
             case RESHARD, REBALANCE -> change instanceof Change.SlotsMoved || change instanceof Change.ReplicaMoved;
             // a poll in the middle of a failover can show it as a move of slots
             case FAILOVER -> change instanceof Change.MasterReplaced || change instanceof Change.SlotsMoved;
-            case ADD_NODE, REPLICATE, RESTORE, MIGRATION -> !(change instanceof Change.MasterReplaced);
-            case CREATE, REMOVE_NODE, MAINTENANCE, FIX, SENTINEL, UNDO -> true;
+            case ADD_NODE, REMOVE_NODE, REPLICATE, RESTORE, MIGRATION -> !(change instanceof Change.MasterReplaced);
+            case CREATE, MAINTENANCE, FIX, SENTINEL, UNDO -> true;
         };
     }
 

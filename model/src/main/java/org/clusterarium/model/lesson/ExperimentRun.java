@@ -88,7 +88,8 @@ public final class ExperimentRun {
         this.nodes = nodes;
         this.startMicros = nowMicros;
         this.probeAtStart = now.probe();
-        lostAtStart = StatusLight.lostWrites(now).orElse(0);
+        // the last count that was checked, also if an earlier experiment has left the lab broken
+        lostAtStart = now.probe().lost().orElse(0);
         lastActionMicros = nowMicros;
         stepStartMicros = nowMicros;
     }

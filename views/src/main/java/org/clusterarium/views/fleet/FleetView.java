@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -179,11 +177,7 @@ public final class FleetView extends VBox {
         List<FleetRow> summarized = FleetRow.summarized(shown);
         headline.setText(
                 all.isEmpty() && viewModel.isStarting() ? words.text("connecting") : words.headline(summarized));
-        rest.setText(Stream.of(
-                        words.otherStates(summarized),
-                        summarized.size() < shown.size() ? words.text("rest.simulations") : "")
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.joining(words.text("between"))));
+        rest.setText(words.otherStates(shown));
         Parts.show(rest, !rest.getText().isEmpty());
         toIncidents.setText(words.text("incidents.button", incidents.show(chosen)));
         sign.getChildren()

@@ -84,8 +84,9 @@ final class FleetWords {
                 isNamed ? who : quantities.count(alike.size()));
     }
 
-    /** The line below the headline: how many deployments are in the other states. */
-    String otherStates(List<FleetRow> rows) {
+    /** The line below the headline: how many deployments are in the other states, and whether simulations were left out. */
+    String otherStates(List<FleetRow> shown) {
+        List<FleetRow> rows = FleetRow.summarized(shown);
         Map<String, Long> states = rows.stream()
                 .filter(row -> row.state().isPresent())
                 .collect(Collectors.groupingBy(FleetWords::key, LinkedHashMap::new, Collectors.counting()));
@@ -95,7 +96,11 @@ final class FleetWords {
                 ? Stream.empty()
                 : counted(
                         "closed", rows.stream().filter(row -> !row.isWatched()).count());
-        return Stream.concat(others, closed).collect(Collectors.joining(texts.get("between")));
+        Stream<String> simulations =
+                rows.size() < shown.size() ? Stream.of(texts.get("rest.simulations")) : Stream.empty();
+        return Stream.of(others, closed, simulations)
+                .flatMap(part -> part)
+                .collect(Collectors.joining(texts.get("between")));
     }
 
     /** Says whether the last 24 hours were calm, and for how long no deployment was watched: an unrecorded night must not look calm. Empty until the history is read. */

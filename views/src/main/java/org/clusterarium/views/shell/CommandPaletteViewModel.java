@@ -54,11 +54,18 @@ public final class CommandPaletteViewModel {
                                 // lessons come after the actions that they teach
                                 .sorted(Comparator.comparing((WindowAction action) ->
                                                 action.obstacle().isPresent())
-                                        .thenComparing(action -> action.id().startsWith("lesson."))),
+                                        .thenComparing(action -> action.id().startsWith("lesson."))
+                                        .thenComparing(action -> !beginsWords(action, words))),
                         words.isEmpty()
                                 ? Stream.empty()
                                 : actionForText.apply(filter.get().strip()).stream())
                 .toList());
+    }
+
+    /** Whether each typed word begins a word of the name. "if" is also a part of "GIF". */
+    private static boolean beginsWords(WindowAction action, List<String> words) {
+        String name = " " + action.name().toLowerCase(Locale.ROOT);
+        return words.stream().allMatch(word -> name.contains(" " + word));
     }
 
     private static boolean matches(WindowAction action, List<String> words) {

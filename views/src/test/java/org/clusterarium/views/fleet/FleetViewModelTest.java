@@ -104,6 +104,7 @@ class FleetViewModelTest {
 
         assertThat(words.tags(rows.getFirst())).isEqualTo("Simulation");
         assertThat(FleetRow.summarized(rows)).extracting(FleetRow::name).containsExactly("shop");
+        assertThat(words.otherStates(rows)).isEqualTo(words.text("rest.simulations"));
         assertThat(FleetRow.summarized(rows.subList(0, 1)))
                 .as("nothing else is watched")
                 .hasSize(1);

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.views.SampleDeployment;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +20,7 @@ class ExperimentWordsTest {
     private final SampleDeployment lab = new SampleDeployment(NOW);
     private final ExperimentWords words = new ExperimentWords(Locale.ENGLISH);
 
-    private DeploymentSnapshot afterLosing(long writes) {
+    private DeploymentSnapshot afterLosing(long writes, ProbeReport.Outage... outages) {
         DeploymentSnapshot calm = lab.timeline().snapshotAt(NOW);
         return new DeploymentSnapshot(
                 NOW,
@@ -26,7 +28,7 @@ class ExperimentWordsTest {
                 calm.hosts(),
                 calm.nodes(),
                 calm.health(),
-                new ProbeReport(9_000, 0, OptionalLong.of(writes), List.of()),
+                new ProbeReport(9_000, 0, OptionalLong.of(writes), List.of(outages)),
                 calm.views());
     }
 
@@ -36,6 +38,17 @@ class ExperimentWordsTest {
 
         assertThat(run.result(afterLosing(1_035), NOW).lost()).hasValue(0);
         assertThat(words.outcome(run.result(afterLosing(1_040), NOW))).contains("5 acknowledged writes were lost.");
+    }
+
+    @Test
+    void anEarlierLossDoesNotCountEitherIfTheLabIsStillBroken() {
+        DeploymentSnapshot broken =
+                afterLosing(1_035, new ProbeReport.Outage(new SlotRange(0, 99), NOW, OptionalLong.empty()));
+        assertThat(StatusLight.lostWrites(broken)).isEmpty();
+
+        ExperimentRun run = new ExperimentRun(Experiment.read("heal", 1), lab::nodes, broken, NOW);
+
+        assertThat(run.result(afterLosing(1_040), NOW).lost()).hasValue(5);
     }
 
     @Test

@@ -37,6 +37,19 @@ class CommandPaletteViewModelTest {
     }
 
     @Test
+    void wordsThatBeginWithTheTextComeBeforeThoseThatOnlyContainIt() {
+        CommandPaletteViewModel search = new CommandPaletteViewModel(
+                () -> List.of(
+                        action("film", "Save what happened as a GIF", Optional.empty()),
+                        action("losses", "What if", Optional.empty())),
+                text -> Optional.empty());
+
+        search.filter().set("what if");
+
+        assertThat(search.matches().get()).extracting(WindowAction::id).containsExactly("losses", "film");
+    }
+
+    @Test
     void anImpossibleActionDoesNotRun() {
         assertThat(actions.getFirst().runIfPossible()).isFalse();
         assertThat(actions.getLast().runIfPossible()).isTrue();

@@ -424,6 +424,19 @@ class ChronicleTest {
     }
 
     @Test
+    void aFailoverIsListedAlthoughANodeWasJustRemoved() throws IOException {
+        long second = 1_000_000;
+        store.put("shop", state(START + 2 * second, FIRST, SECOND));
+        store.put("shop", state(START + 6 * second, SECOND, FIRST));
+        operations.add(new Change.Operated(START, START + second, PlanKind.REMOVE_NODE, true, "", 0));
+
+        assertThat(read().changes())
+                .containsExactly(
+                        new Change.MasterReplaced(START + 2 * second, START + 6 * second, SECOND, FIRST),
+                        operations.getFirst());
+    }
+
+    @Test
     void aReplicaThatItsMasterHasForgottenDuringAGapIsReported() throws IOException {
         long later = START + 90 * MINUTE;
         store.put("shop", polled(START, true, 5_000, Set.of()));

@@ -1,10 +1,12 @@
 package org.clusterarium.app.engine.monitor.poll;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -242,6 +244,10 @@ public final class SentinelWatch implements AutoCloseable {
 
     private void subscribeToAll() {
         subscriptions.values().removeIf(Subscription::isOver);
+        // a Sentinel gets another key when its id becomes known. A second subscription would double its events
+        Set<NodeId> outdated = new HashSet<>(subscriptions.keySet());
+        latest.all().forEach(one -> outdated.remove(one.key()));
+        outdated.stream().map(subscriptions::remove).forEach(Subscription::close);
         for (SentinelReport one : latest.all()) {
             if (one.answers() && !closed && !subscriptions.containsKey(one.key())) {
                 NodeAddress reachableAddress =

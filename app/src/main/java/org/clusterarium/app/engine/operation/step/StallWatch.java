@@ -55,8 +55,14 @@ final class StallWatch {
                             silence(move.source()),
                             (target, source) -> Stream.concat(target.stream(), source.stream())
                                     .toList())
-                    .thenAcceptAsync(this::report, io.context().inbox());
+                    .thenAcceptAsync(this::noteAnswers, io.context().inbox());
         }
+    }
+
+    private void noteAnswers(List<Reason> silences) {
+        // Valkey shows no progress within an atomic migration, so ends that answer are not asked every second
+        idleLooks = silences.isEmpty() ? 0 : idleLooks;
+        report(silences);
     }
 
     /** Asks on a separate connection, so that a timeout cannot close the connection of the move. */
