@@ -70,6 +70,16 @@ public record MigrationStatus(
         }
     }
 
+    /** What applications must connect to: the name of their deployment, or its master if that name now leads to a replica. */
+    public String address() {
+        return notes.reversed().stream()
+                .filter(note -> note.kind() == Notice.Kind.MASTER_MOVED
+                        && note.facts().getFirst().equals(from))
+                .map(note -> note.facts().getLast().toString())
+                .findFirst()
+                .orElse(from);
+    }
+
     /** Whether the migration has ended for good with its switch, because the old side offers no way back. */
     public boolean isFinished() {
         return notes.stream().anyMatch(note -> note.kind() == Notice.Kind.FINISHED);

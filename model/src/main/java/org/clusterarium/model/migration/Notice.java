@@ -54,6 +54,7 @@ public record Notice(Kind kind, List<Object> facts) {
         SAVED_RIGHTS(Level.NOTE),
         FILES_UPDATED(Level.NOTE),
         SOURCE_IS_REPLICA(Level.NOTE),
+        MASTER_MOVED(Level.NOTE),
         NO_REPLICAS(Level.NOTE),
         NO_PASSWORD(Level.NOTE),
         POSITION_KEYS(Level.NOTE),
@@ -77,6 +78,7 @@ public record Notice(Kind kind, List<Object> facts) {
         TARGET_CHANGED(Level.WAIT),
 
         TARGET_NOT_EMPTY(Level.RISK),
+        OLD_SIDE_WRITTEN(Level.RISK),
         LOW_MEMORY(Level.RISK),
         EVICTED(Level.RISK),
         DATABASES(Level.RISK),
@@ -127,6 +129,7 @@ public record Notice(Kind kind, List<Object> facts) {
         public Kind acceptedAs() {
             return switch (this) {
                 case EVICTED -> LOW_MEMORY;
+                case OLD_SIDE_WRITTEN -> TARGET_NOT_EMPTY;
                 case SELECTORS, SCRIPTS_NOT_STOPPED -> WRITES_NOT_STOPPED;
                 default -> this;
             };

@@ -167,7 +167,7 @@ final class MigrateJob {
             MigrationStatus last = migration.status();
             printStatus(last, false);
             Optional<Notice> failure = last.phase() == Phase.FAILED ? last.trouble() : failure(switched);
-            String nextSteps = "Applications must use " + last.from()
+            String nextSteps = "Applications must use " + last.address()
                     + (last.isFinished()
                             ? "."
                             : ". With --resume, " + last.to() + " follows it again. --finish ends the migration.");

@@ -128,6 +128,7 @@ final class Comparison implements AutoCloseable {
             if (Boolean.FALSE.equals(changedSinceRead.remove(suspect.key()))
                     && !replay.isInDoubt(suspect.key())
                     && suspect.kind().isPresent()) {
+                requireNoOwnWrite(suspect.key(), suspect.kind().get());
                 repairs.put(suspect.key(), false);
                 if (suspect.isNew()) {
                     progress.differs(suspect.key(), suspect.kind().get());
@@ -136,6 +137,15 @@ final class Comparison implements AutoCloseable {
             replay.markStale(suspect.key());
             // remove it last: the comparison takes an empty queue to mean that all repairs are listed
             suspects.remove();
+        }
+    }
+
+    /** Refuses to undo what a client may have written to the old side. A server takes writes again after a restart. A scan finds all changes as differences. */
+    private void requireNoOwnWrite(Key key, Difference.Kind kind) {
+        if (run.values.isWayBack()
+                && !run.streams.isScanning()
+                && (kind == Difference.Kind.EXTRA || kind == Difference.Kind.VALUE)) {
+            run.values.require(Kind.OLD_SIDE_WRITTEN, run.to.name(), key.id().name());
         }
     }
 

@@ -61,6 +61,8 @@ public final class MigrationRun implements Migration {
     private volatile @Nullable Direction direction;
     private volatile boolean isSwitching;
     private volatile OptionalLong pauseMillis = OptionalLong.empty();
+    /** The master that applications must use, if the name of their side does not lead to it. */
+    private Optional<String> movedMaster = Optional.empty();
 
     /** A switch that the user has asked for. */
     private static final class SwitchRequest {
@@ -104,6 +106,8 @@ public final class MigrationRun implements Migration {
                 Direction current = newDirection(startStreams());
                 // allow writes and run a pending redirect, because the last process may have died during a switch
                 retryTransient(from::openMasters);
+                noteMovedMaster(
+                        from.side().movedMaster().filter(any -> folder.record().switches() > 0));
                 redirect();
                 if (folder.record().switches() > 0) {
                     cleanUpAfterSwitch(current);
@@ -227,6 +231,8 @@ public final class MigrationRun implements Migration {
                 });
         Switch change = new Switch(current, from, to, folder, now.from());
         boolean hasWayBack = now.from().writeStop().usesRights();
+        // before the pause, because a dead seed takes seconds to ask
+        Optional<String> moved = to.side().movedMaster();
         long beganMicros = WallClock.micros();
         change.run(wanted.redirect, hasWayBack && now.to().refusedReplication().isEmpty());
         recordSwitch(beganMicros);
@@ -234,6 +240,7 @@ public final class MigrationRun implements Migration {
         WriteAccess left = from;
         from = to;
         to = left;
+        noteMovedMaster(moved);
         accepted.removeAll(MigrationService.ACCEPTED_ONCE);
         preview = MigrationPreview.of(now.to(), now.from(), true);
         if (!hasWayBack) {
@@ -255,6 +262,12 @@ public final class MigrationRun implements Migration {
         // check the replicas only after the pause, because one can need seconds to catch up
         from.side().replicaWarnings().forEach(progress::note);
         cleanUpAfterSwitch(next);
+    }
+
+    private void noteMovedMaster(Optional<String> master) {
+        movedMaster = master;
+        master.ifPresent(address ->
+                progress.note(Notice.of(Kind.MASTER_MOVED, from.side().name(), address)));
     }
 
     /** Ends the migration with its switch, because the old side cannot follow. */
@@ -289,8 +302,12 @@ public final class MigrationRun implements Migration {
     private void reportSwitchChecks(Direction current, MigrationPreview now) {
         if (pauseMillis.isPresent()) {
             // what the switch before has checked is now the other way round
-            progress.withdraw(
-                    Set.of(Kind.SOURCE_CHECKED, Kind.SOURCE_STOPPED, Kind.STILL_WRITABLE, Kind.STILL_READ_ONLY));
+            progress.withdraw(Set.of(
+                    Kind.MASTER_MOVED,
+                    Kind.SOURCE_CHECKED,
+                    Kind.SOURCE_STOPPED,
+                    Kind.STILL_WRITABLE,
+                    Kind.STILL_READ_ONLY));
         }
         progress.note(current.proof());
         for (Inventory side : List.of(now.from(), now.to())) {
@@ -339,7 +356,7 @@ public final class MigrationRun implements Migration {
                                 "CLUSTERARIUM_FROM",
                                 to.side().name(),
                                 "CLUSTERARIUM_TO",
-                                from.side().name(),
+                                movedMaster.orElse(from.side().name()),
                                 "CLUSTERARIUM_MASTERS",
                                 masters),
                         "");

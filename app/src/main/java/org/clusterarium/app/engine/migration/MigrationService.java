@@ -13,10 +13,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.run.PastSwitches;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationPreview;
 import org.clusterarium.model.migration.MigrationRecord;
+import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
@@ -249,8 +251,15 @@ public final class MigrationService {
         StoppedServers.forget(root, side);
     }
 
+    /** Asks the replicas too. They stay read-only if only their master has restarted. */
     private static boolean hasBackups(Side side) {
-        return InventoryReader.of(side).users().hasBackups();
+        try (Links links = new Links(side, "INFO")) {
+            return side.completeLayout().servers().stream()
+                    .flatMap(server -> links.tryAsk(server, NodeCommand.of("ACL", "USERS")).items().stream())
+                    .flatMap(user -> user.name().flatMap(MigrationUsers::originalOf).stream())
+                    .findAny()
+                    .isPresent();
+        }
     }
 
     /**

@@ -204,15 +204,29 @@ public final class Side {
                 .findFirst();
     }
 
+    /** Returns the master of the last poll if the named addresses do not lead applications to it, as after a failover without Sentinels. Blocks. */
+    Optional<String> movedMaster() {
+        Layout layout = lastLayout;
+        return layout.addresses().stream()
+                .filter(master ->
+                        !layout.isCluster() && !hasSentinels && !seedRoles().contains("master"))
+                .map(NodeAddress::hostAndPort)
+                .filter(master -> seeds.stream().map(NodeAddress::hostAndPort).noneMatch(master::equals))
+                .findFirst();
+    }
+
     private boolean areSeedsReplicas() {
-        List<String> roles = NodeQueries.each(
-                        seeds, seed -> gateway.forPolling().send(seed, NodeCommand.of("INFO", "replication")))
+        List<String> roles = seedRoles();
+        return !roles.isEmpty() && roles.stream().allMatch("slave"::equals);
+    }
+
+    private List<String> seedRoles() {
+        return NodeQueries.each(seeds, seed -> gateway.forPolling().send(seed, NodeCommand.of("INFO", "replication")))
                 .values()
                 .stream()
                 .filter(NodeReply::answered)
                 .map(reply -> InfoReply.of(reply).text("role").orElse(""))
                 .toList();
-        return !roles.isEmpty() && roles.stream().allMatch("slave"::equals);
     }
 
     /** @throws MigrationException if there is an {@link #unnamedMaster} now */

@@ -14,10 +14,13 @@ import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.migration.MigrationRecord;
+import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -304,6 +307,54 @@ class MigrationChecksTest {
             assertThat(saving.ask("GET", "later").text()).contains("1");
             saving.run("SET a 1");
             assertThat(saving.ask("ACL", "USERS").items()).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET order:1 paid", "SET key:7 paid"})
+    void theWayBackDoesNotUndoWritesToTheOldSideWithoutConsent(String write) {
+        migrate(0, "OLD NEW --switch", "[OK]");
+        old.run("ACL SETUSER default +@all; " + write);
+        String key = write.split(" ")[1];
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            migrate(1, "NEW OLD --resume --switch", "such as the key " + key, "--replace-target");
+            assertThat(old.ask("GET", key).text()).contains("paid");
+        }
+
+        migrate(0, "NEW OLD --resume --switch --replace-target", "[OK]");
+        assertThat(old.content()).hasSize(300).isEqualTo(young.content());
+    }
+
+    @Test
+    void aSwitchNamesTheMasterIfTheNamedServerHasBecomeItsReplica() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
+            String named = pair.server(0).address().hostAndPort();
+            NodeAddress successor = pair.server(1).address();
+            migrate(0, named + " NEW --switch", "[OK]");
+            pair.send(1, "REPLICAOF", "NO", "ONE");
+            pair.send(0, "REPLICAOF", successor.host(), Integer.toString(successor.port()));
+            Await.until("it follows", () -> pair.server(0).ask("INFO").contains("master_link_status:up"));
+
+            migrate(0, "NEW " + named + " --resume --switch", "Switched to " + successor.hostAndPort());
+
+            assertThat(commands.said()).doesNotContain("must use " + named);
+        }
+    }
+
+    @Test
+    void aReplicaGetsItsRightsBackAlsoIfItsMasterHasThemAlready() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
+            String master = pair.server(0).address().hostAndPort();
+            migrate(0, master + " NEW --switch", "[OK]");
+            migrate(0, master + " NEW --finish", "read-only");
+            pair.send(0, "ACL", "SETUSER", "default", "+@all");
+            pair.send(0, "ACL", "DELUSER", MigrationUsers.backupOf("default"));
+
+            migrate(0, master + " --finish --reopen", "[OK]");
+
+            assertThat(pair.server(1).ask("ACL", "DRYRUN", "default", "SET", "a", "1"))
+                    .isEqualTo("OK");
         }
     }
 
