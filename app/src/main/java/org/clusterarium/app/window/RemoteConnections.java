@@ -42,6 +42,7 @@ import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.history.History;
+import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.migration.MigrationViewModel;
 import org.clusterarium.views.shell.Notice;
@@ -225,6 +226,15 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                                 local,
                                 () -> session.latest().topology().nodes()),
                 tunnel);
+    }
+
+    @Override
+    public synchronized boolean isBusy(String name) {
+        return Optional.ofNullable(open.get(name))
+                .flatMap(RemoteSession::operations)
+                .flatMap(Operations::current)
+                .filter(progress -> progress.state().isUnderWay())
+                .isPresent();
     }
 
     /** Whether a connection of this name is open. */

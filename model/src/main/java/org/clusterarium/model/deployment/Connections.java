@@ -25,6 +25,11 @@ public interface Connections {
      */
     void open(ConnectionSettings settings, Secrets secrets, boolean save);
 
+    /** Whether an operation runs on the open connection of this name. Opening it again would interrupt that operation. */
+    default boolean isBusy(String name) {
+        return false;
+    }
+
     /** Ends a connection that was opened, by its name. */
     void close(String name);
 

@@ -73,6 +73,7 @@ public final class ConnectViewModel {
     private Consumer<String> onCreate = name -> {};
     private AddressMap knownAddresses = AddressMap.EMPTY;
     private String editedName = "";
+    private ConnectionSettings filled = ConnectionSettings.to("", List.of());
     private final LatestRequest connectionTest;
 
     /** Reads the saved passwords. It is cancelled when the form is refilled or closed, because a locked keychain answers late. */
@@ -173,6 +174,8 @@ public final class ConnectViewModel {
             boolean creates = creating.get();
             if (creates && report.usable() && !report.uncreated()) {
                 lines.set(List.of(new Line(false, texts.get("create.notEmpty"))));
+            } else if (report.usable() && (connections.isBusy(settings().name()) || connections.isBusy(editedName))) {
+                lines.set(List.of(new Line(false, texts.get("problem.busy"))));
             } else if (report.usable()) {
                 ConnectionSettings settings = settings();
                 if (isRenamed(settings.name())) {
@@ -272,8 +275,18 @@ public final class ConnectViewModel {
                                 verification.get()),
                         sshSettings(),
                         typedMap(),
-                        List.of())
+                        lastKnown(parsed.seeds()))
                 .with(new Listing(group.get().strip(), true, historySource()));
+    }
+
+    /** The other nodes of the saved connection. They must not get the password once the form names other servers. */
+    private List<NodeAddress> lastKnown(List<NodeAddress> typed) {
+        boolean isSame = filled.ssh().equals(sshSettings())
+                && filled.seeds().stream()
+                        .map(NodeAddress::hostAndPort)
+                        .toList()
+                        .equals(typed.stream().map(NodeAddress::hostAndPort).toList());
+        return isSame ? filled.lastKnown() : List.of();
     }
 
     private HistorySource historySource() {
@@ -344,6 +357,7 @@ public final class ConnectViewModel {
         storedSecrets.cancel();
         connectionTest.cancel();
         editedName = "";
+        filled = settings;
         unfolded.set(!settings.name().isEmpty());
         group.set(settings.listing().group());
         history.set(settings.listing().history().text());

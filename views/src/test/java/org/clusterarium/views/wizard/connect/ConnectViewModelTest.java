@@ -46,6 +46,29 @@ class ConnectViewModelTest {
     }
 
     @Test
+    void theKnownNodesOfASavedConnectionCountUntilItsAddressesChange() {
+        List<NodeAddress> others = List.of(new NodeAddress("localhost", 6381, 0));
+        dialog.askForPassword(ConnectionSettings.to("shop", List.of(SEED)).withLastKnown(others));
+        assertThat(dialog.settings().lastKnown()).isEqualTo(others);
+
+        dialog.seeds().set("elsewhere:6380");
+        assertThat(dialog.settings().lastKnown()).isEmpty();
+    }
+
+    @Test
+    void aConnectionIsNotOpenedAgainWhileAnOperationRunsOnIt() {
+        desk.busy = "shop";
+        dialog.askForPassword(ConnectionSettings.to("shop", List.of(SEED)));
+        dialog.name().set("renamed");
+
+        dialog.connect();
+
+        assertThat(desk.opened).isEmpty();
+        assertThat(desk.renamed).isEmpty();
+        assertThat(dialog.lines().get().getFirst().text()).contains("would interrupt");
+    }
+
+    @Test
     void aPastedUriFillsItsFieldsAndNoPasswordStaysAmongTheAddresses() {
         dialog.openNew();
         dialog.seeds().set("rediss://ann:sesame@localhost:6380");
@@ -180,6 +203,13 @@ class ConnectViewModelTest {
         private final List<String> renamed = new ArrayList<>();
         private CompletableFuture<Secrets> keychain = CompletableFuture.completedFuture(Secrets.typed("kept", ""));
         private ConnectReport answer = report(Optional.empty());
+
+        private String busy = "none";
+
+        @Override
+        public boolean isBusy(String name) {
+            return name.equals(busy);
+        }
 
         Desk refusing(TroubleKind kind) {
             answer = report(Optional.of(kind));

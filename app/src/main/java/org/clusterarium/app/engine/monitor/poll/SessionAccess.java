@@ -92,6 +92,9 @@ public record SessionAccess(
         /** Adds replicas to the polls that their master does not list, by their reachable addresses. */
         default void alsoPoll(List<NodeAddress> replicas) {}
 
+        /** Forgets why a server could not be asked. Call it for one that may be no member, because no poll would ever clear its error. */
+        default void forgetTrouble(NodeAddress server) {}
+
         /** Called before the steps of a plan start or resume. Never blocks. */
         default void starting(Plan plan) {}
 

@@ -89,19 +89,33 @@ public final class ConnectionTester {
             ExchangeListener log) {
         ConnectionTester tester = new ConnectionTester(settings, secrets, ofSentinels, tunnel, log);
         try {
-            return tester.report();
+            ConnectReport report = tester.report(settings.seeds());
+            if (isAnyReached(report) || settings.lastKnown().isEmpty()) {
+                return report;
+            }
+            // as a session does, because the server that the user once typed may be the one that has failed
+            ConnectReport ofAll = tester.report(List.copyOf(settings.known()));
+            return isAnyReached(ofAll) ? ofAll : report;
         } finally {
             tester.gateway.close();
         }
     }
 
-    private ConnectReport report() {
+    /** A failed SSH tunnel counts too: it would fail again for each other address. */
+    private static boolean isAnyReached(ConnectReport report) {
+        return report.seeds().stream()
+                .anyMatch(seed -> seed.trouble()
+                        .filter(trouble -> trouble.kind().isUnreached() && trouble.kind() != TroubleKind.SSH_FAILED)
+                        .isEmpty());
+    }
+
+    private ConnectReport report(List<NodeAddress> asked) {
         Survey survey = new Survey(gateway.forPolling(), settings.addressMap());
-        List<NodeObservation> direct = survey.of(settings.seeds());
+        List<NodeObservation> direct = survey.of(asked);
         refusedLogins = troubles.now().stream()
                 .filter(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD)
                 .toList();
-        List<NodeAddress> possibleSentinels = direct.isEmpty() ? troubles.speakingResp(settings.seeds()) : List.of();
+        List<NodeAddress> possibleSentinels = direct.isEmpty() ? troubles.speakingResp(asked) : List.of();
         SentinelReports sentinelReports = possibleSentinels.isEmpty()
                 ? SentinelReports.EMPTY
                 : sentinels.of(possibleSentinels, SentinelReports.EMPTY);
@@ -109,7 +123,7 @@ public final class ConnectionTester {
         List<NodeObservation> answers = watched.isEmpty()
                 ? direct
                 : new Survey(gateway.forPolling(), settings.addressMap()).of(watched, sentinelReports);
-        List<SeedAnswer> seeds = settings.seeds().stream()
+        List<SeedAnswer> seeds = asked.stream()
                 .map(seed -> sentinelAnswer(seed, sentinelReports, answers)
                         .orElseGet(() -> serverAnswer(seed, survey.answerAt(seed))))
                 .toList();
@@ -123,7 +137,7 @@ public final class ConnectionTester {
                         .allMatch(view ->
                                 view.nodes().size() == 1 && view.assignedSlots().isEmpty());
         NodeLocations found = NodeLocations.of(answers);
-        AddressGuess guess = new AddressGuess(gateway.forPolling(), settings.seeds());
+        AddressGuess guess = new AddressGuess(gateway.forPolling(), asked);
         // guess addresses only if nodes are reached elsewhere: otherwise a silent member is dead, and neighbouring
         // ports must not get the password
         List<NodeRoute> ways = (found.isInOtherNetwork() ? guess.complete(found) : found).routes();

@@ -431,6 +431,11 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         }
 
         @Override
+        public void forgetTrouble(NodeAddress server) {
+            listeners.troubles().forget(server);
+        }
+
+        @Override
         public void starting(Plan plan) {
             assembler.removed().expect(plan, routes());
         }

@@ -50,6 +50,11 @@ public final class NodeTroubles implements ExchangeListener {
                 .findFirst();
     }
 
+    /** Forgets the trouble of a node until it has another. */
+    public void forget(NodeAddress node) {
+        troubles.remove(node.withoutBus());
+    }
+
     /** Commands that a server has denied to this user, as ACL rules name them: {@code cluster|nodes}. */
     public List<String> denied() {
         return List.copyOf(denied);

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
@@ -99,7 +100,7 @@ record InspectionService(
 
     @Override
     public CompletionStage<EmptyNode> candidate(NodeAddress address) {
-        return tasks.submit(() -> {
+        return askOutsider(address, () -> {
             session.gateway().logInAsUsual(address);
             return newcomers().ask(MergedView.of(MemberViews.of(session.pollAll())), address, session.guide()::hostOf);
         });
@@ -107,13 +108,24 @@ record InspectionService(
 
     @Override
     public CompletionStage<SortedMap<Integer, Long>> databases(NodeAddress source, String user, Secrets secrets) {
-        return tasks.submit(() -> {
+        return askOutsider(source, () -> {
             boolean isMember = session.guide().nodes().stream()
                     .anyMatch(node -> node.hostAndPort().equals(source.hostAndPort()));
             // a member keeps its login; the planner refuses it as a source
             return isMember
                     ? OutsideServer.databases(session.gateway().forPolling(), source)
                     : OutsideServer.databases(session.gateway(), source, NodeSecret.given(user, secrets.servers()));
+        });
+    }
+
+    /** The caller reports an error of this server. It says nothing about the deployment. */
+    private <T> CompletionStage<T> askOutsider(NodeAddress server, Supplier<T> question) {
+        return tasks.submit(() -> {
+            try {
+                return question.get();
+            } finally {
+                session.guide().forgetTrouble(server);
+            }
         });
     }
 

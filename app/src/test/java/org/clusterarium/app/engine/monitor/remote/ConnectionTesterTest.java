@@ -55,6 +55,20 @@ class ConnectionTesterTest {
     }
 
     @Test
+    void theOtherKnownServersAreAskedIfTheSeedIsDown() {
+        try (RedisProcess seed = RedisProcess.start();
+                RedisProcess other = RedisProcess.start("--requirepass", "sesame")) {
+            ConnectionSettings saved = settings(seed).withLastKnown(List.of(other.address()));
+            seed.kill();
+
+            assertThat(test(saved, password("", "sesame")).usable()).isTrue();
+            assertThat(test(saved, password("", "wrong")).seeds())
+                    .extracting(answer -> answer.trouble().orElseThrow().kind())
+                    .contains(TroubleKind.WRONG_PASSWORD);
+        }
+    }
+
+    @Test
     void aLoginThatTheServersOfASentinelRefuseIsReportedWithItsReason(@TempDir Path folder) throws IOException {
         try (RedisProcess open = RedisProcess.start()) {
             Path configuration = Files.writeString(

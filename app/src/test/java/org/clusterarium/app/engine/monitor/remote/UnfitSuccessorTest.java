@@ -6,6 +6,7 @@ import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -266,6 +267,18 @@ class UnfitSuccessorTest {
                 server.send("SET", "late", "1");
                 return findings(session).contains(new ServiceFinding.WritesDenied(List.of(id(server))));
             });
+        }
+    }
+
+    @Test
+    void aRefusedNewcomerLeavesNoComplaintAboutTheLogin() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                RedisProcess stranger = RedisProcess.start("--requirepass", "other");
+                RemoteSession session = open(cluster.server(0), journals)) {
+            assertThat(session.inspection().orElseThrow().candidate(stranger.address()))
+                    .failsWithin(Duration.ofSeconds(30));
+
+            assertThat(session.loginTrouble()).isEmpty();
         }
     }
 
