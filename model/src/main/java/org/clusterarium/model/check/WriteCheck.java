@@ -15,6 +15,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * Servers that refuse writes of clients, or soon will ({@code server.c}, processCommand). Each reason is read from what servers report; no write is
@@ -86,7 +87,10 @@ public final class WriteCheck {
             }
             if (facts.obstacles().contains(WriteObstacle.NO_CONNECTIONS)) {
                 check.findings.add(new ServiceFinding.ClientsRefused(
-                        node, merged.node(node).filter(merged::isServing).isPresent()));
+                        node,
+                        merged.node(node)
+                                .filter(known -> isUsedByClients(known, merged))
+                                .isPresent()));
             } else if (facts.obstacles().contains(WriteObstacle.CONNECTIONS)) {
                 check.findings.add(new ServiceFinding.ClientsAlmostFull(node));
             }
@@ -263,6 +267,15 @@ public final class WriteCheck {
     private static Finding refusal(ClusterNode node, ClusterTopology topology, String error) {
         // drop the full stop: the text is inserted at the end of a sentence
         String words = error.endsWith(".") ? error.substring(0, error.length() - 1) : error;
-        return new ServiceFinding.RefusesCommands(node.id(), words, topology.isServing(node));
+        return new ServiceFinding.RefusesCommands(node.id(), words, isUsedByClients(node, topology));
+    }
+
+    /** Whether a master still has clients. While Valkey loads its data, it claims the slots of its file, even those that a successor has won since. */
+    private static boolean isUsedByClients(ClusterNode node, ClusterTopology topology) {
+        SlotSet won = SlotSet.union(topology.owners().stream()
+                .filter(other -> other.configEpoch() > node.configEpoch())
+                .map(ClusterNode::slots));
+        return topology.isServing(node)
+                && (node.slots().isEmpty() || !node.slots().minus(won).isEmpty());
     }
 }

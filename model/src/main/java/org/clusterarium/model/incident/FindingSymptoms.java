@@ -125,14 +125,12 @@ final class FindingSymptoms {
      */
     void note(Health health, boolean hasLoss, boolean isOperating, long nowMicros, long changeMicros) {
         Map<Kind, Finding> found = kinds(health);
-        found.values().removeIf(finding -> isStepOfReshard(finding, nowMicros));
+        found.values().removeIf(finding -> isStepOfReshard(finding, nowMicros) || isRunningOperation(finding));
         lastFound = found;
         wasProvided |= health.isProvided();
         lastLossMicros = hasLoss ? nowMicros : lastLossMicros;
-        boolean isOperationRunning = isOperating
-                || health.findings().stream()
-                        .anyMatch(finding ->
-                                finding instanceof ServiceFinding.OperationUnfinished open && open.isUnderWay());
+        boolean isOperationRunning =
+                isOperating || health.findings().stream().anyMatch(FindingSymptoms::isRunningOperation);
         hasSeenOperation |= isOperationRunning;
         hasSeenService |= health.state() != HealthState.OUTAGE && health.state() != HealthState.UNKNOWN;
         hasBegunInOutage |= !hasSeenService && health.state() == HealthState.OUTAGE;
@@ -156,8 +154,7 @@ final class FindingSymptoms {
         endWhereSeverityChanged(found, changeMicros);
         boolean hasNoRecentLoss = nowMicros - lastLossMicros >= Episode.SETTLE_MICROS;
         found.forEach((kind, finding) -> {
-            boolean isRiskOfOperation =
-                    isOperationRunning && finding.state() != HealthState.OUTAGE && !symptoms.containsKey(kind);
+            boolean isRiskOfOperation = isOperationRunning && finding.state() != HealthState.OUTAGE && !lasts(kind);
             // a risk that was there from the start is news when it turns into an outage
             boolean isKnownRisk = baseline.containsKey(kind) && finding.state() != HealthState.OUTAGE;
             if (!isKnownRisk && !isRiskOfOperation) {
@@ -171,6 +168,15 @@ final class FindingSymptoms {
                 }
             }
         });
+    }
+
+    private static boolean isRunningOperation(Finding finding) {
+        return finding instanceof ServiceFinding.OperationUnfinished open && open.isUnderWay();
+    }
+
+    /** A symptom that has just ended is still known. The next operation must not continue it. */
+    private boolean lasts(Kind kind) {
+        return Optional.ofNullable(symptoms.get(kind)).filter(Symptom::lasts).isPresent();
     }
 
     private void endWhereGone(Map<Kind, Finding> found, long changeMicros) {

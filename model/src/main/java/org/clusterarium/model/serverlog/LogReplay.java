@@ -13,6 +13,9 @@ import org.clusterarium.model.trace.TraceEvent;
 
 /** Replays the log entries of all servers in time order, and derives events and snapshots of the deployment from them. */
 final class LogReplay {
+    /** The first nodes of a cluster start within this time. They are all drawn from the beginning. */
+    private static final long SAME_START_MICROS = 10_000_000;
+
     private final Directory directory;
     private final Map<NodeId, Member> members;
     private final SnapshotBuilder snapshotBuilder;
@@ -31,6 +34,11 @@ final class LogReplay {
     }
 
     void run(long fromMicros, List<Statement> statements, List<Silence> silences) {
+        statements.stream()
+                .filter(one -> one.remark().isCreation()
+                        && one.remark().subject().equals(one.by().toString()))
+                .filter(one -> one.micros() > fromMicros + SAME_START_MICROS)
+                .forEach(one -> member(one.by()).isCreatedLater = true);
         snapshotBuilder.note(fromMicros, members.values());
         int next = 0;
         for (Statement one : statements) {
@@ -93,6 +101,7 @@ final class LogReplay {
             case REPLICATES -> applyReplicaGossip(one);
             case TOLD_TO_FOLLOW, CONNECTS -> follow(one, directory.at(remark.subject()));
             case MASTER_LOST -> member(by).isLinkDown = true;
+            case ID -> member(by).isCreatedLater = false;
             case READY -> applyStart(one);
             case SYNC_BEGINS -> member(by).beginSync(now);
             case SYNCED_FULLY, SYNCED_PARTIALLY -> synchronise(one);

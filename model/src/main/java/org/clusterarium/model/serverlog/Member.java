@@ -30,6 +30,9 @@ final class Member {
     /** Whether it stands for a log that belongs to one of the other members, but does not say to which. */
     boolean isUnmatched;
 
+    /** Whether its log says that it was created later. */
+    boolean isCreatedLater;
+
     /** The node that replaced it as master, if any. */
     Optional<NodeId> successor = Optional.empty();
 

@@ -18,6 +18,11 @@ record Remark(char role, long micros, RemarkKind kind, String subject, String ot
         return ParsedSentinelEvent.of(subject, other);
     }
 
+    /** Whether a cluster node has started for the first time, and has made itself an id. */
+    boolean isCreation() {
+        return kind == RemarkKind.ID && quote.text().startsWith("No cluster configuration found");
+    }
+
     boolean isEvent(String name) {
         return kind == RemarkKind.EVENT && subject.equals(name);
     }

@@ -60,9 +60,9 @@ final class SnapshotBuilder {
     }
 
     void note(long micros, Collection<Member> known) {
-        // an unmatched log is no further node, but its slots must not vanish if it has taken over
+        // an unmatched log is no further node, and a later node does not exist yet. But their slots must not vanish
         List<Member> members = known.stream()
-                .filter(member -> !member.isUnmatched || !member.slots.isEmpty())
+                .filter(member -> !(member.isUnmatched || member.isCreatedLater) || !member.slots.isEmpty())
                 .toList();
         boolean hasSlots = shape.has(Capability.SLOTS);
         List<ClusterNode> nodes =

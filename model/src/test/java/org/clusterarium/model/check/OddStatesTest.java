@@ -195,6 +195,21 @@ class OddStatesTest {
     }
 
     @Test
+    void aReplacedMasterThatLoadsItsDataIsNoOutage() {
+        // as Valkey 9.1 does: the old master still claims its slots
+        List<ClusterNode> nodes = HEALTHY.nodes().stream()
+                .map(node -> node.id().equals(id(3)) ? Clusters.node(3, 1, Optional.empty(), slotsOf(0)) : node)
+                .toList();
+
+        assertThat(WriteCheck.withRefusals(
+                        List.of(),
+                        new ClusterTopology(HEALTHY.shape(), nodes),
+                        List.of(trouble(id(0), TroubleKind.LOADING, "LOADING")),
+                        AddressMap.EMPTY))
+                .containsExactly(new ServiceFinding.RefusesCommands(id(0), "LOADING", false));
+    }
+
+    @Test
     void behindAnAddressMapAServerIsKnownByWhereItIsReached() {
         NodeAddress reached = NodeAddress.of("127.0.0.1", 7_001);
         NodeAddress announced = HEALTHY.node(id(0)).orElseThrow().address();

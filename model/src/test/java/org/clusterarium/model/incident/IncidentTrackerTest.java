@@ -565,6 +565,21 @@ class IncidentTrackerTest {
     }
 
     @Test
+    void aLaterOperationDoesNotProlongTheIncidentOfAnInterruptedOne() {
+        poll(30);
+        findings = List.of(new ServiceFinding.OperationUnfinished("first.journal", false));
+        poll(20);
+        findings = List.of();
+        poll(2);
+        findings = List.of(new ServiceFinding.OperationUnfinished("second.journal", true));
+        poll(40);
+        findings = List.of();
+        poll(60);
+
+        assertThat(only().endMicros().orElseThrow() - only().startMicros()).isLessThan(25_000_000);
+    }
+
+    @Test
     void aMasterThatOnlySentinelsHaveLostRefusesNoWrites() {
         ClusterNode master = server(1, Optional.empty());
         topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
@@ -17,6 +18,7 @@ import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
@@ -95,6 +97,25 @@ class LogReadingTest {
             // only its own log tells that the killed master has returned as a replica
             assertThat(last.masters()).filteredOn(ClusterNode::linkConnected).hasSameSizeAs(whole.masters());
         }
+    }
+
+    @Test
+    void aNodeIsNotShownBeforeItWasCreated() {
+        NodeId later = new NodeId("7".repeat(40));
+        LogFile log = new LogFile("7999.log", ZoneOffset.UTC, Instant.EPOCH);
+        log.add("9:M 22 Dec 2026 23:00:00.000 * Running mode=cluster, port=7999.");
+        log.add("9:M 22 Dec 2026 23:00:00.001 * No cluster configuration found, I'm " + later);
+        log.add("9:M 22 Dec 2026 23:00:00.002 * Ready to accept connections tcp");
+        log.add("9:M 22 Dec 2026 23:00:09.000 * Cluster state changed: ok");
+        List<LogFile> files = new ArrayList<>(RealLogs.of("redis-8.0"));
+        files.add(log);
+
+        Recording recording = LogReading.read("logs", files).recording();
+
+        assertThat(recording.snapshots().getFirst().topology().byId())
+                .hasSize(6)
+                .doesNotContainKey(later);
+        assertThat(recording.snapshots().getLast().topology().byId()).containsKey(later);
     }
 
     @Test
