@@ -104,11 +104,13 @@ class Course {
     $('heading').focus();
   }
 
-  /** What a presenter's remote does: the experiment, the next page, the next lesson. It never skips an experiment. */
+  /** What a presenter's remote does: the experiment, the check of a challenge, the next page, the next lesson. It skips neither of the first two. */
   goOn() {
     const block = this.open();
-    if (this.running) return;
+    const challenge = this.page.blocks.find(each => 'challenge' in each);
+    if (this.running || this.attempt.isChecking) return;
     if (block) this.begin(block);
+    else if (challenge && this.content.runs && !this.attempt.verdict) this.check(challenge);
     else if (this.at + 1 < this.lesson.pages.length) this.turn(1);
     else if (this.lesson.next) location.href = this.lesson.next.link;
   }

@@ -215,7 +215,7 @@ public enum PlanObstacle {
     WRITES_STOP(
             "Master {0} would refuse every write, because its min-replicas-to-write asks for {1} replicas: add one first, or set min-replicas-to-write to a smaller number there"),
     DATA_TOO_NEW(
-            "Node {2} ({3}) cannot follow {0} ({1}), because it cannot read its data. Start it with the version of its master"),
+            "Node {2} ({3}) cannot follow a server such as {0} ({1}), because it cannot read its data. Start it with that version, or a newer one"),
     KEY_STALLS(
             "Key {0} has {1} MB. While it moves, {2} and its new master would not answer for up to {3} s. This is longer than the node timeout, so replicas would take over"),
     TARGET_EVICTS(

@@ -33,11 +33,21 @@ final class KeySentences {
             if (loss.isPresent()) {
                 return Optional.of(lost(trail, loss.get(), shown, names));
             }
-            boolean isNews = nowMicros < journey.endMicros() || trail.lastEventMicros() < journey.endMicros();
+            boolean isNews = nowMicros < journey.endMicros()
+                    || trail.lastEventMicros() < journey.endMicros()
+                            && !hasLostLink(timeline.snapshotAt(journey.endMicros()), shown);
             return Optional.of(journey)
                     .filter(any -> isNews && !journey.isCutShort())
                     .map(any -> inTransit(trail, journey, nowMicros, names));
         });
+    }
+
+    /** Whether a replica has lost its link in between. No event tells of that. */
+    private static boolean hasLostLink(DeploymentSnapshot before, DeploymentSnapshot now) {
+        return now.topology().nodes().stream()
+                .anyMatch(node -> node.masterId()
+                        .filter(master -> now.hasLostLink(node.id(), master) && !before.hasLostLink(node.id(), master))
+                        .isPresent());
     }
 
     private MomentSentence lost(KeyTrail trail, KeyTrail.Loss loss, DeploymentSnapshot shown, NodeNames names) {

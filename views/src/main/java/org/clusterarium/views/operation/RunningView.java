@@ -11,6 +11,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -226,6 +227,12 @@ final class RunningView extends VBox {
         }
         advised.getStyleClass().add("accent");
         pause.setDisable(operation.phase() == OperationPhase.PAUSING);
+        // it appears in the place of Apply, so it would get the second half of a double click
+        cancel.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
+            if (press.getClickCount() > 1) {
+                press.consume();
+            }
+        });
         cancel.setDisable(operation.phase() == OperationPhase.CANCELLING);
         buttons.getChildren()
                 .setAll(

@@ -10,10 +10,12 @@ import javafx.scene.image.WritableImage;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.scene.SlowMotion;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.timeline.TimelineViewModel;
 import org.clusterarium.views.topology.TopologyView;
@@ -25,6 +27,7 @@ public final class Slide {
     private static final int HEIGHT = 720;
 
     private final MomentViewModel moment = new MomentViewModel();
+    private final Timeline timeline;
     private final TopologyView topology;
     private final PresentationFoot foot;
     private final Scene scene;
@@ -32,6 +35,8 @@ public final class Slide {
 
     public Slide(Deployment recording, Theme theme, Locale language) {
         moment.deployment().set(Optional.of(recording));
+        moment.slowsElections().set(true);
+        timeline = recording.timeline();
         SelectionViewModel nothing = new SelectionViewModel();
         topology = new TopologyView(new TopologyViewModel(moment, nothing), language);
         topology.setPresented(true);
@@ -52,9 +57,9 @@ public final class Slide {
         scene.getRoot().layout();
     }
 
-    /** The picture of a moment of the recording; the next call paints over it. */
+    /** The picture of a moment of the recording; the next call paints over it. An election is slowed down, so that its messages arrive before its result. */
     public Image at(long micros) {
-        moment.seek(micros);
+        moment.seek(SlowMotion.moment(timeline, micros));
         topology.renderFrame();
         foot.renderFrame();
         return scene.snapshot(image);

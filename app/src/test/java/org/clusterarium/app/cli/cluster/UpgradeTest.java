@@ -262,7 +262,7 @@ class UpgradeTest {
         assertThat(asked).as(asked.toString()).hasSize(8);
         assertThat(asked.get(0)).startsWith("1 of 3: ");
         assertThat(asked.get(1)).contains("was not restarted. It still runs redis 7.0");
-        assertThat(asked.get(3)).contains("(redis 7.0", "cannot follow", "Start it with the version of its master");
+        assertThat(asked.get(3)).contains("(redis 7.0", "cannot follow", "Start it with that version");
         assertThat(asked.get(4))
                 .contains("maxmemory is 1048576, expected 0", "allkeys-lru", "repl-backlog-size is 32768");
         assertThat(asked.get(5)).as("it was a master between its restarts").contains("may have writes");
