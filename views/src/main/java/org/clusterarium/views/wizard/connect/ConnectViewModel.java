@@ -1,9 +1,7 @@
 package org.clusterarium.views.wizard.connect;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -221,7 +219,7 @@ public final class ConnectViewModel {
     private void show(ConnectReport report) {
         knownAddresses = knownAddresses.with(report.proposal().entries());
         if (!report.proposal().entries().isEmpty()) {
-            addressMap.set(text(knownAddresses));
+            addressMap.set(AddressMapText.of(knownAddresses));
         }
         lines.set(words.lines(report));
         List<TroubleKind> troubles = report.seeds().stream()
@@ -274,7 +272,7 @@ public final class ConnectViewModel {
                                 serverName.get().strip(),
                                 verification.get()),
                         sshSettings(),
-                        typedMap(),
+                        AddressMapText.parse(addressMap.get(), knownAddresses, texts),
                         lastKnown(parsed.seeds()))
                 .with(new Listing(group.get().strip(), true, historySource()));
     }
@@ -322,37 +320,6 @@ public final class ConnectViewModel {
                 "");
     }
 
-    /** Parses the entered address map. Lines that the user did not change keep their node ids. */
-    private AddressMap typedMap() {
-        List<AddressMap.Entry> entries = new ArrayList<>();
-        for (String line : addressMap
-                .get()
-                .lines()
-                .map(String::strip)
-                .filter(text -> !text.isEmpty())
-                .toList()) {
-            List<NodeAddress> both = SeedText.parse(line.replace("=", " ")).seeds();
-            if (both.size() != 2) {
-                throw new IllegalArgumentException(texts.get("problem.map", line));
-            }
-            entries.add(knownAddresses.entries().stream()
-                    .filter(entry ->
-                            entry.announced().hostAndPort().equals(both.get(0).hostAndPort())
-                                    && entry.reachable()
-                                            .hostAndPort()
-                                            .equals(both.get(1).hostAndPort()))
-                    .findFirst()
-                    .orElseGet(() -> new AddressMap.Entry(Optional.empty(), both.get(0), both.get(1))));
-        }
-        return new AddressMap(entries);
-    }
-
-    private static String text(AddressMap map) {
-        return map.asText().entrySet().stream()
-                .map(entry -> entry.getKey() + " = " + entry.getValue())
-                .collect(Collectors.joining("\n"));
-    }
-
     private void fill(ConnectionSettings settings) {
         storedSecrets.cancel();
         connectionTest.cancel();
@@ -380,7 +347,7 @@ public final class ConnectViewModel {
         sshKeyFile.set(server.keyFile());
         sshPassword.set("");
         knownAddresses = settings.addressMap();
-        addressMap.set(text(knownAddresses));
+        addressMap.set(AddressMapText.of(knownAddresses));
         lines.set(List.of());
         creating.set(false);
         foundEmptyServers.set(false);
