@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -31,6 +32,8 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
     private static final long BYTES_PER_SLOT = 160;
 
     private static final long MAX_CLOCK_DIFFERENCE_MILLIS = 2_000;
+    private static final Comparator<Notice> WORST_FIRST =
+            Comparator.comparing((Notice notice) -> notice.kind().level()).reversed();
 
     public static MigrationPreview of(Inventory from, Inventory to, boolean isResumed) {
         List<Notice> notices = new ArrayList<>();
@@ -56,8 +59,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         checkContent(from, to, notices);
         checkFormats(from, to, notices);
         checkReplication(from, notices);
-        notices.sort(
-                Comparator.comparing((Notice notice) -> notice.kind().level()).reversed());
+        notices.sort(WORST_FIRST);
         return new MigrationPreview(from, to, isResumed, notices);
     }
 
@@ -193,6 +195,17 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         return new MigrationPreview(from, to, isResumed, all);
     }
 
+    /** The preview with one more notice. */
+    public MigrationPreview with(Notice notice) {
+        return new MigrationPreview(
+                from,
+                to,
+                isResumed,
+                Stream.concat(notices.stream(), Stream.of(notice))
+                        .sorted(WORST_FIRST)
+                        .toList());
+    }
+
     private static String missing(Set<?> all, Set<?> present) {
         return all.stream()
                 .filter(one -> !present.contains(one))
@@ -221,8 +234,8 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
     /** Returns the risks and refusals that are not accepted and therefore prevent the start. */
     public List<Notice> obstacles(Set<Kind> accepted) {
         return notices.stream()
-                .filter(notice ->
-                        notice.kind().level().compareTo(Notice.Level.RISK) >= 0 && !accepted.contains(notice.kind()))
+                .filter(notice -> notice.kind().level().compareTo(Notice.Level.RISK) >= 0
+                        && !accepted.contains(notice.kind().acceptedAs()))
                 .toList();
     }
 

@@ -79,6 +79,7 @@ public record Notice(Kind kind, List<Object> facts) {
 
         TARGET_NOT_EMPTY(Level.RISK),
         OLD_SIDE_WRITTEN(Level.RISK),
+        OLD_SIDE_OPEN(Level.RISK),
         LOW_MEMORY(Level.RISK),
         EVICTED(Level.RISK),
         DATABASES(Level.RISK),
@@ -129,7 +130,7 @@ public record Notice(Kind kind, List<Object> facts) {
         public Kind acceptedAs() {
             return switch (this) {
                 case EVICTED -> LOW_MEMORY;
-                case OLD_SIDE_WRITTEN -> TARGET_NOT_EMPTY;
+                case OLD_SIDE_WRITTEN, OLD_SIDE_OPEN -> TARGET_NOT_EMPTY;
                 case SELECTORS, SCRIPTS_NOT_STOPPED -> WRITES_NOT_STOPPED;
                 default -> this;
             };

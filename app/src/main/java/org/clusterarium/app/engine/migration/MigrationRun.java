@@ -121,6 +121,8 @@ public final class MigrationRun implements Migration {
                         from.updateFiles().forEach(progress::note);
                     }
                 }
+                // a failover may have happened since the switch
+                noteMovedMaster(from.side().movedMaster());
             } finally {
                 Optional.ofNullable(direction).ifPresent(Direction::close);
                 from.close();
@@ -265,9 +267,14 @@ public final class MigrationRun implements Migration {
     }
 
     private void noteMovedMaster(Optional<String> master) {
+        if (master.isEmpty() && movedMaster.isPresent()) {
+            progress.withdraw(Set.of(Kind.MASTER_MOVED));
+        }
+        boolean isNew = !master.equals(movedMaster);
         movedMaster = master;
-        master.ifPresent(address ->
-                progress.note(Notice.of(Kind.MASTER_MOVED, from.side().name(), address)));
+        master.filter(any -> isNew)
+                .ifPresent(address ->
+                        progress.note(Notice.of(Kind.MASTER_MOVED, from.side().name(), address)));
     }
 
     /** Ends the migration with its switch, because the old side cannot follow. */

@@ -13,12 +13,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.run.PastSwitches;
-import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationPreview;
 import org.clusterarium.model.migration.MigrationRecord;
-import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
@@ -94,7 +92,7 @@ public final class MigrationService {
     /** Returns the error for when there is nothing to resume or finish. It reports a side that is still read-only from a migration whose folder is gone. */
     public MigrationException notBegun() {
         return Stream.of(from, to)
-                .filter(MigrationService::hasBackups)
+                .filter(BackupUsers::existIn)
                 .map(side -> new MigrationException(Kind.LEFT_READ_ONLY, side.name()))
                 .findFirst()
                 .orElseGet(() -> new MigrationException(Kind.NOT_BEGUN));
@@ -119,6 +117,12 @@ public final class MigrationService {
         }
         MigrationPreview preview =
                 MigrationPreview.of(InventoryReader.of(from), InventoryReader.of(to), earlier.isPresent());
+        boolean wasClosed = earlier.filter(
+                        record -> !record.closedAt(record.to().name()).isEmpty())
+                .isPresent();
+        if (wasClosed && BackupUsers.mayHaveTakenWrites(to)) {
+            preview = preview.with(Notice.of(Kind.OLD_SIDE_OPEN, to.name()));
+        }
         return preview.stopsAtArrays()
                 ? FormatInspection.findArray(from, preview.from())
                         .map(preview::withArray)
@@ -232,7 +236,7 @@ public final class MigrationService {
     /** Makes both sides writable again without a migration record, from the backups of the rights on the servers. */
     private List<Notice> reopenBoth() {
         List<Side> closed = Stream.of(from, to)
-                .filter(side -> StoppedServers.has(root, side) || hasBackups(side))
+                .filter(side -> StoppedServers.has(root, side) || BackupUsers.existIn(side))
                 .toList();
         if (closed.isEmpty()) {
             throw new MigrationException(Kind.NOT_BEGUN);
@@ -249,17 +253,6 @@ public final class MigrationService {
             target.deletePositions(side.lastLayout().isCluster() ? HashSlot.COUNT : 1);
         }
         StoppedServers.forget(root, side);
-    }
-
-    /** Asks the replicas too. They stay read-only if only their master has restarted. */
-    private static boolean hasBackups(Side side) {
-        try (Links links = new Links(side, "INFO")) {
-            return side.completeLayout().servers().stream()
-                    .flatMap(server -> links.tryAsk(server, NodeCommand.of("ACL", "USERS")).items().stream())
-                    .flatMap(user -> user.name().flatMap(MigrationUsers::originalOf).stream())
-                    .findAny()
-                    .isPresent();
-        }
     }
 
     /**
@@ -279,7 +272,7 @@ public final class MigrationService {
                 .filter(entry -> leftSide(entry.getValue(), side).isPresent())
                 .map(Map.Entry::getKey)
                 .findFirst();
-        if (known.isEmpty() && !hasBackups(side)) {
+        if (known.isEmpty() && !BackupUsers.existIn(side)) {
             throw new MigrationException(Kind.NOT_CLOSED, side.name());
         }
         MigrationRecord fresh = MigrationRecord.of(side.name(), side.name()).withServers(side.places(), List.of());

@@ -327,6 +327,25 @@ class MigrationChecksTest {
     }
 
     @Test
+    void aRestartedOldSideNeedsConsentOnlyIfItHasTakenWrites() throws Exception {
+        try (MigrationServers restarted = MigrationServers.single(TestServer.REDIS_7)) {
+            String wayBack = "NEW " + restarted.address() + " --resume --switch";
+            restarted.run("SET a 1; SET b 1");
+            migrate(0, restarted.address() + " NEW --switch", "[OK]");
+            restarted.server(restarted.seed()).kill();
+            restarted.server(restarted.seed()).startAgain();
+            migrate(0, wayBack + " --dry-run", restarted.address());
+
+            restarted.run("SET order:1 paid");
+            migrate(1, wayBack, "no longer read-only", "--replace-target");
+            assertThat(restarted.ask("GET", "order:1").text()).contains("paid");
+
+            migrate(0, wayBack + " --replace-target", "[OK]");
+            assertThat(restarted.content()).hasSize(2).isEqualTo(young.content());
+        }
+    }
+
+    @Test
     void aSwitchNamesTheMasterIfTheNamedServerHasBecomeItsReplica() {
         try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
             String named = pair.server(0).address().hostAndPort();
