@@ -275,7 +275,8 @@ public final class ReplicationCheck {
     /** Returns the finding about users that a master lacks, although another server has them. Each map holds the settings of its server. */
     public static Optional<Finding> lockedOut(
             NodeId master, Map<String, String> masters, NodeId other, Map<String, String> others) {
-        List<String> missing = UserLogins.of(others).missingAt(UserLogins.of(masters));
+        // wider key patterns elsewhere do not show that clients need them
+        List<String> missing = UserLogins.of(others).unusableAt(UserLogins.of(masters));
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ReplicationFinding.MasterLacksUsers(master, other, String.join(", ", missing)));

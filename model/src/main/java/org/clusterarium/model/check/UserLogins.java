@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,10 +38,18 @@ public record UserLogins(
 
     /** The users that another server lacks, or that can write only here; none if its users are unknown. A migration takes that right away on purpose. */
     List<String> missingAt(UserLogins other) {
+        return missingAt(other, user -> rights.endAt(user, other.rights));
+    }
+
+    /** Like {@link #missingAt}, but without users that can write some keys there. */
+    List<String> unusableAt(UserLogins other) {
+        return missingAt(other, user -> rights.endEntirelyAt(user, other.rights));
+    }
+
+    private List<String> missingAt(UserLogins other, Predicate<String> losesRights) {
         return passwords.keySet().stream()
                 .filter(user -> !other.passwords.isEmpty())
-                .filter(user ->
-                        !other.passwords.containsKey(user) || !other.isReadOnly && rights.endAt(user, other.rights))
+                .filter(user -> !other.passwords.containsKey(user) || !other.isReadOnly && losesRights.test(user))
                 .toList();
     }
 

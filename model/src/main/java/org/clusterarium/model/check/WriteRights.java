@@ -67,6 +67,11 @@ public record WriteRights(Set<String> writers, Map<String, Set<String>> keys) {
                         .anyMatch(own -> theirs.stream().noneMatch(pattern -> mayInclude(pattern, own)));
     }
 
+    /** Whether a user loses all or nearly all write commands at another server, for all keys. */
+    boolean endEntirelyAt(String user, WriteRights other) {
+        return writers.contains(user) && Set.of().equals(other.keys.get(user));
+    }
+
     /** Whether a pattern may match all keys that another one matches. Only the text before its first wildcard can rule that out. */
     private static boolean mayInclude(String pattern, String other) {
         Matcher wildcard = GLOB.matcher(pattern);

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
@@ -267,12 +268,20 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         long lateMicros = POLL_LAG_MICROS * (isOutage ? 1 : 2);
         return (!isOutage || isPlannedGap)
                 && incident.isResolved()
+                && incident.facts().stream().noneMatch(Chronicle::isInterruption)
                 && operation.fromMicros() - earlyMicros <= incident.startMicros()
                 && incident.endMicros().orElseThrow() <= operation.toMicros() + lateMicros
                 && (STOPS_SERVERS.contains(operation.kind())
                         || incident.facts().stream()
                                 .allMatch(fact -> fact instanceof IncidentFact.NewFinding
                                         || operation.kind() == PlanKind.FAILOVER && isPause(fact, incident)));
+    }
+
+    /** Whether a fact tells that an operation was left unfinished. That stays an incident, although the resumed operation spans it. */
+    private static boolean isInterruption(IncidentFact fact) {
+        return fact instanceof IncidentFact.NewFinding found
+                && found.finding() instanceof ServiceFinding.OperationUnfinished open
+                && !open.isUnderWay();
     }
 
     /** Whether a fact only tells that a server was silent for a while, as it is when a failover pauses it or closes its connections. */

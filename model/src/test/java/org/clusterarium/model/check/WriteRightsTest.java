@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.deployment.NodeReply;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +36,12 @@ class WriteRightsTest {
     void aUserIsRefusedOnlyIfItSurelyLosesMostWriteCommandsOfSomeKeys(
             String atMaster, String atReplica, boolean isRefused) {
         assertThat(logins(atMaster).refusedAt(logins(atReplica))).isEqualTo(isRefused ? List.of("app") : List.of());
+    }
+
+    @Test
+    void aMasterLocksNoUserOutByNarrowerKeyPatterns() {
+        assertThat(logins("~* +@all").unusableAt(logins("~cart:* +@all"))).isEmpty();
+        assertThat(logins("~* +@all").unusableAt(logins("%R~* +@all"))).containsExactly("app");
     }
 
     private static UserLogins logins(String rules) {

@@ -15,8 +15,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -421,6 +423,20 @@ class ChronicleTest {
         assertThat(read().changes())
                 .filteredOn(Change.MasterReplaced.class::isInstance)
                 .containsExactly(new Change.MasterReplaced(START + 2 * second, START + 6 * second, FIRST, SECOND));
+    }
+
+    @Test
+    void theInterruptionOfAnOperationStaysAnIncidentAfterItWasResumed() throws IOException {
+        operations.add(new Change.Operated(START, START + MINUTE, PlanKind.RESHARD, true, "", 100));
+        Finding unfinished = new ServiceFinding.OperationUnfinished("reshard.journal", false);
+        store.put(
+                "shop",
+                incident(
+                        START + MINUTE,
+                        HealthState.AT_RISK,
+                        new IncidentFact.NewFinding(START, unfinished, OptionalLong.of(START + MINUTE))));
+
+        assertThat(read().incidents()).hasSize(1);
     }
 
     @Test
