@@ -104,12 +104,14 @@ class Course {
     $('heading').focus();
   }
 
-  /** What a presenter's remote does: the experiment, the check of a challenge, the next page, the next lesson. It skips neither of the first two. */
+  /** What a presenter's remote does: the experiment, the rest of a long page, the check of a challenge, the next page, the next lesson. */
   goOn() {
     const block = this.open();
     const challenge = this.page.blocks.find(each => 'challenge' in each);
+    const blocks = $('blocks');
     if (this.running || this.attempt.isChecking) return;
     if (block) this.begin(block);
+    else if (blocks.scrollHeight - blocks.scrollTop - blocks.clientHeight > 2) blocks.scrollTop += 0.85 * blocks.clientHeight;
     else if (challenge && this.content.runs && !this.attempt.verdict) this.check(challenge);
     else if (this.at + 1 < this.lesson.pages.length) this.turn(1);
     else if (this.lesson.next) location.href = this.lesson.next.link;

@@ -35,6 +35,11 @@ class LessonPageTest {
               speak(tongue);
               let text = '';
               for (let page = 0; page < course.lesson.pages.length; page++) {
+                const unread = () => $('blocks').scrollHeight - $('blocks').scrollTop - $('blocks').clientHeight > 2;
+                for (let presses = 0; page > 0 && unread(); presses++) {
+                  press('PageDown');
+                  check(course.at === page - 1 && presses < 20, 'the end of a long page was not shown');
+                }
                 if (page > 0) press('PageDown');
                 check(course.at === page, 'the page did not turn');
                 press('1');

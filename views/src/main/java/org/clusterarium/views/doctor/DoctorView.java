@@ -108,7 +108,11 @@ public final class DoctorView extends VBox {
                 state.report().map(DoctorReport::title).orElse(state.isExamining() ? texts.get("examining") : ""));
         failure.setText(state.failure()
                 .map(reason -> texts.get("failed", new ReasonWords(texts.locale(), NodeId::shortForm).of(reason))
-                        + (state.report().isPresent() ? "\n" + texts.get("failed.stale") : ""))
+                        + (state.report()
+                                        .filter(report -> !report.cards().isEmpty())
+                                        .isPresent()
+                                ? "\n" + texts.get("failed.stale")
+                                : ""))
                 .orElse(""));
         Parts.show(failure, state.failure().isPresent());
         boolean nothing = state.report().isEmpty()
@@ -137,7 +141,7 @@ public final class DoctorView extends VBox {
 
     private List<Node> parts(DoctorReport report) {
         List<Node> parts = new ArrayList<>();
-        if (report.cards().isEmpty()) {
+        if (report.cards().isEmpty() && viewModel.state().get().failure().isEmpty()) {
             parts.add(muted(texts.get("healthy.help")));
         }
         report.cards().stream().limit(MAX_CARDS).forEach(card -> parts.add(new CardView(card, texts, cardActions)));

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javafx.animation.Animation;
+import javafx.animation.PauseTransition;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -15,6 +17,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import javafx.util.Duration;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.operation.FailoverBlock;
@@ -60,6 +63,8 @@ final class RunningView extends VBox {
     /** Identifies the buttons that are shown, so that they are rebuilt only after a change. */
     private String shownButtons = "";
 
+    private final PauseTransition doubleClickTime = new PauseTransition(Duration.millis(600));
+    private String shownOperation = "";
     private String shownLines = "";
     private int shownDone;
 
@@ -208,6 +213,11 @@ final class RunningView extends VBox {
             return;
         }
         shownButtons = contentKey;
+        String id = operation.progress().state().operation().id();
+        if (!id.equals(shownOperation)) {
+            shownOperation = id;
+            doubleClickTime.playFromStart();
+        }
         Button pause = context.button("running.pause", "mdi2p-pause", model::pause);
         Button resume = context.button("running.resume", "mdi2p-play", model::resume, "accent");
         Button retry = context.button("running.retry", "", model::resume);
@@ -229,7 +239,7 @@ final class RunningView extends VBox {
         pause.setDisable(operation.phase() == OperationPhase.PAUSING);
         // it appears in the place of Apply, so it would get the second half of a double click
         cancel.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
-            if (press.getClickCount() > 1) {
+            if (doubleClickTime.getStatus() == Animation.Status.RUNNING) {
                 press.consume();
             }
         });

@@ -2,6 +2,7 @@ package org.clusterarium.views.shell;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
@@ -176,9 +177,17 @@ final class ConnectionDialogs extends StackPane {
     }
 
     void disconnect() {
-        current()
-                .ifPresent(connection -> window.connections()
-                        .get()
-                        .ifPresent(known -> known.close(connection.settings().name())));
+        current().ifPresent(connection -> unlessBusy(connection.settings().name(), Connections::close));
+    }
+
+    /** Runs an action that ends a connection. Tells the user instead if that would interrupt an operation. */
+    void unlessBusy(String name, BiConsumer<Connections, String> action) {
+        window.connections().get().ifPresent(known -> {
+            if (known.isBusy(name)) {
+                window.showNotice(new Notice(Notice.Severity.WARNING, texts.get("problem.busy")));
+            } else {
+                action.accept(known, name);
+            }
+        });
     }
 }

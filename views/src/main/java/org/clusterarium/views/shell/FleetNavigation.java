@@ -1,6 +1,5 @@
 package org.clusterarium.views.shell;
 
-import java.util.function.Consumer;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.incident.Incident;
@@ -75,15 +74,11 @@ record FleetNavigation(WindowViewModel window, ConnectionDialogs dialogs) implem
 
     @Override
     public void disconnect(String name) {
-        with(known -> known.close(name));
+        dialogs.unlessBusy(name, Connections::close);
     }
 
     @Override
     public void forget(String name) {
-        with(known -> known.forget(name));
-    }
-
-    private void with(Consumer<Connections> action) {
-        window.connections().get().ifPresent(action);
+        dialogs.unlessBusy(name, Connections::forget);
     }
 }
