@@ -35,7 +35,7 @@ public final class ExperimentDriver {
         this.terminal = terminal;
         this.thread = thread;
         this.failed = failed;
-        run = new ExperimentRun(experiment, () -> nodes(lab), latest(lab), lab.nowMicros());
+        run = new ExperimentRun(experiment, () -> nodes(lab), lab.timeline(), lab.nowMicros());
         lastProgress = List.of(run.done(), run.waitsFor(), run.isDone());
     }
 

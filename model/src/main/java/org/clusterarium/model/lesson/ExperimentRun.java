@@ -82,16 +82,29 @@ public final class ExperimentRun {
      */
     public record Typed(int step, String line, String output) {}
 
-    /** @param nodes supplies the lab's current nodes */
-    public ExperimentRun(Experiment experiment, Supplier<List<LabNode>> nodes, DeploymentSnapshot now, long nowMicros) {
+    /**
+     * @param nodes supplies the lab's current nodes
+     * @param past the lab's timeline; the writes that it already shows as refused or lost do not count
+     */
+    public ExperimentRun(Experiment experiment, Supplier<List<LabNode>> nodes, Timeline past, long nowMicros) {
         this.experiment = experiment;
         this.nodes = nodes;
         this.startMicros = nowMicros;
-        this.probeAtStart = now.probe();
-        // the last count that was checked, also if an earlier experiment has left the lab broken
-        lostAtStart = now.probe().lost().orElse(0);
+        this.probeAtStart = past.snapshotAt(nowMicros).probe();
+        lostAtStart = lastShownLoss(past, nowMicros);
         lastActionMicros = nowMicros;
         stepStartMicros = nowMicros;
+    }
+
+    /** A broken lab shows no count. So a loss belongs to the experiment that heals the lab, even if the probe noticed it earlier. */
+    private static long lastShownLoss(Timeline past, long nowMicros) {
+        return past.snapshots(0, nowMicros + 1).reversed().stream()
+                .filter(snapshot -> snapshot.probe().lost().orElse(0) > 0)
+                .map(StatusLight::lostWrites)
+                .filter(OptionalLong::isPresent)
+                .mapToLong(OptionalLong::getAsLong)
+                .findFirst()
+                .orElse(0);
     }
 
     /**

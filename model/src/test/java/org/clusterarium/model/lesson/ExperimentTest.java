@@ -107,7 +107,8 @@ class ExperimentTest {
 
     @Test
     void aNodeThatIsNotThereIsReportedAndNoOtherStepIsSkipped() {
-        ExperimentRun run = new ExperimentRun(Experiment.read("kill host01 node 7\nheal", 1), List::of, at(0), 0);
+        ExperimentRun run =
+                new ExperimentRun(Experiment.read("kill host01 node 7\nheal", 1), List::of, new RecordedTimeline(), 0);
         assertThatThrownBy(() -> run.advance(at(0), new RecordedTimeline(), 0))
                 .hasMessage("There is no node 7 on host01");
         assertThat(run.advance(at(0), new RecordedTimeline(), 0)).contains(new Experiment.Do(new Fault.HealAll()));
@@ -197,7 +198,7 @@ class ExperimentTest {
         NodeId one = new NodeId("1".repeat(40));
         timeline.append(new TraceEvent.Promoted(500, one, one, 1));
         ExperimentRun run =
-                new ExperimentRun(Experiment.read("kill host02\nuntil promoted\nwait 1", 1), List::of, at(0), 1_000);
+                new ExperimentRun(Experiment.read("kill host02\nuntil promoted\nwait 1", 1), List::of, timeline, 1_000);
 
         assertThat(run.advance(at(0), timeline, 1_000)).contains(new Experiment.Do(new Fault.KillHost("host02")));
         assertThat(run.advance(at(900_000), timeline, 900_000)).isEmpty();

@@ -11,6 +11,7 @@ import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.views.SampleDeployment;
 import org.junit.jupiter.api.Test;
 
@@ -32,21 +33,27 @@ class ExperimentWordsTest {
                 calm.views());
     }
 
+    private ExperimentRun healingAfter(DeploymentSnapshot... snapshots) {
+        RecordedTimeline past = new RecordedTimeline();
+        List.of(snapshots).forEach(past::append);
+        return new ExperimentRun(Experiment.read("heal", 1), lab::nodes, past, NOW);
+    }
+
     @Test
     void writesThatAnEarlierExperimentHasLostDoNotCount() {
-        ExperimentRun run = new ExperimentRun(Experiment.read("heal", 1), lab::nodes, afterLosing(1_035), NOW);
+        ExperimentRun run = healingAfter(afterLosing(1_035));
 
         assertThat(run.result(afterLosing(1_035), NOW).lost()).hasValue(0);
         assertThat(words.outcome(run.result(afterLosing(1_040), NOW))).contains("5 acknowledged writes were lost.");
     }
 
     @Test
-    void anEarlierLossDoesNotCountEitherIfTheLabIsStillBroken() {
+    void aLossInABrokenLabCountsForTheExperimentThatHealsIt() {
         DeploymentSnapshot broken =
-                afterLosing(1_035, new ProbeReport.Outage(new SlotRange(0, 99), NOW, OptionalLong.empty()));
+                afterLosing(1_038, new ProbeReport.Outage(new SlotRange(0, 99), NOW, OptionalLong.empty()));
         assertThat(StatusLight.lostWrites(broken)).isEmpty();
 
-        ExperimentRun run = new ExperimentRun(Experiment.read("heal", 1), lab::nodes, broken, NOW);
+        ExperimentRun run = healingAfter(afterLosing(1_035), broken);
 
         assertThat(run.result(afterLosing(1_040), NOW).lost()).hasValue(5);
     }
@@ -54,7 +61,7 @@ class ExperimentWordsTest {
     @Test
     void theFaultOfASingleNodeIsListed() {
         Experiment experiment = Experiment.read("kill host03 node 2\nheal", 1);
-        ExperimentRun run = new ExperimentRun(experiment, lab::nodes, afterLosing(0), NOW);
+        ExperimentRun run = new ExperimentRun(experiment, lab::nodes, lab.timeline(), NOW);
 
         run.advance(afterLosing(0), lab.timeline(), NOW);
         run.advance(afterLosing(0), lab.timeline(), NOW);

@@ -77,7 +77,7 @@ class UnseenOutagesTest {
         said(master, "ACL", "SETUSER", "shop", "on", ">secret", "+@all", "~*");
         assertThat(check(master, byHand)).as(commands.said()).isEqualTo(AT_RISK);
         assertThat(commands.out())
-                .contains("could not log in, or not write: shop")
+                .contains("could not log in, or not write all their keys: shop")
                 .doesNotContain("secret");
 
         said(replica, "ACL", "SETUSER", "shop", "on", ">secret", "+@all", "~*");
