@@ -12,9 +12,6 @@ import java.util.Optional;
  * @param stretches in order of time; between two of them nothing was recorded
  */
 public record Series(List<Stretch> stretches) {
-    /** One minute may be missing because a server answered late. */
-    private static final long MAX_BETWEEN_MINUTES = 2 * Period.MINUTE;
-
     /**
      * Points without a gap between them.
      *
@@ -46,7 +43,7 @@ public record Series(List<Stretch> stretches) {
             long time = points.get(at).timeMicros();
             boolean isHour = isHour(points, at);
             boolean goesOn = at + 1 < points.size()
-                    && points.get(at + 1).timeMicros() - time < (isHour ? 2 * Period.HOUR : MAX_BETWEEN_MINUTES + 1);
+                    && points.get(at + 1).timeMicros() - time < 2 * (isHour ? Period.HOUR : Period.MINUTE);
             if (!goesOn) {
                 stretches.add(new Stretch(
                         downsampled(points.subList(first, at + 1), columnMicros),

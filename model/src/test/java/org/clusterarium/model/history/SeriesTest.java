@@ -41,6 +41,14 @@ class SeriesTest {
     }
 
     @Test
+    void aMinuteInWhichTheServerDidNotAnswerHasNoValue() {
+        Series series = Series.of(at(1, 2, 4), 1);
+
+        assertThat(series.stretches()).hasSize(2);
+        assertThat(series.at(3 * MINUTE)).isEmpty();
+    }
+
+    @Test
     void aPeakSurvivesThinning() {
         List<Point> points = new ArrayList<>(LongStream.range(0, 600)
                 .mapToObj(minute -> new Point(minute * MINUTE, 10, 10))
