@@ -186,7 +186,7 @@ public enum PlanObstacle {
     MASTER_HANGS(
             "Master {0} does not answer, so a failover would lose writes. Make a new plan when the other nodes have lost it. Outside a cluster, a new plan can also replace it without its help (--takeover)"),
     LOCKED_OUT(
-            "{0} cannot log in to {1}, so it copies nothing while that server is its master. Correct its masterauth"),
+            "{0} cannot log in to {1}, so it copies nothing while that server is its master. Correct its masterauth or masteruser"),
     NO_MEMBER_YET("Only members of the cluster can take slots. Try again in a minute: {0}"),
     NOT_WHOLE("The cluster has errors that must be fixed before slots can move. Errors on the page Findings: {0}"),
     NO_RIGHTS(

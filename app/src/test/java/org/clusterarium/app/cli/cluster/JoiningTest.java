@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
@@ -197,10 +198,40 @@ class JoiningTest {
         cluster.everywhere("CONFIG", "SET", "masterauth", "sesame");
         assertThat(run("check", seed)).as(commands.said()).isEqualTo(4);
         assertThat(commands.said())
-                .contains("its masterauth is missing or wrong")
+                .contains("its masterauth or masteruser is missing or wrong")
                 .doesNotContain("sesame");
         assertThat(run("failover", seed, seed, "--yes")).as(commands.said()).isEqualTo(1);
-        assertThat(commands.said()).contains("Set its masterauth first");
+        assertThat(commands.said()).contains("Correct its masterauth or masteruser first");
+    }
+
+    @Test
+    void aReplicaThatCouldNotLogInIsRefusedBeforeItJoins() {
+        TestDeployment cluster = TestDeployment.cluster(1, 0);
+        started.add(cluster);
+        String seed = cluster.addresses().get(0).hostAndPort();
+        NodeAddress newcomer = fresh("--masterauth", "sesame");
+        String[] add = {"add-node", newcomer.hostAndPort(), seed, "--replica", "--yes"};
+
+        assertThat(run(add)).as(commands.said()).isEqualTo(1);
+        assertThat(commands.said())
+                .contains(newcomer.hostAndPort() + " cannot log in to " + seed)
+                .doesNotContain("sesame");
+        assertThat(send(newcomer, "CLUSTER", "INFO").text().orElseThrow()).contains("cluster_known_nodes:1");
+
+        send(newcomer, "CONFIG", "SET", "masterauth", "");
+        assertThat(run(add)).as(commands.said()).isZero();
+    }
+
+    @Test
+    void noClusterIsCreatedWhoseReplicasCouldNotLogIn() {
+        List<String> words = new ArrayList<>(List.of("create", "--replicas", "1", "--yes"));
+        List<NodeAddress> nodes =
+                Stream.generate(() -> fresh("--requirepass", "sesame")).limit(6).toList();
+        nodes.forEach(node -> words.add(node.hostAndPort()));
+        commands.set("REDISCLI_AUTH", "sesame");
+
+        assertThat(run(words.toArray(String[]::new))).as(commands.said()).isEqualTo(1);
+        assertThat(commands.said()).contains("Correct its masterauth").doesNotContain("sesame");
     }
 
     @Test

@@ -1,43 +1,59 @@
 package org.clusterarium.app.engine.operation.preflight;
 
-import java.util.List;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
-/** Checks before a planned failover that the old master can log in to the new one. Otherwise it reports the replica role but cannot sync. Blocks. */
-record LoginGuard(ClusterGateway gateway, ClusterTopology now) {
-    /** @throws RefusedException naming a master that is known to have no valid login at its successor */
-    void require(List<PlanStep> steps) {
-        for (PlanStep step : steps) {
+/** Checks that a server can log in to the master that it is to follow. Otherwise it reports the replica role but cannot sync. Blocks. */
+record LoginGuard(ClusterGateway gateway, Plan plan, ClusterTopology now) {
+    /** @throws RefusedException naming a new replica, or the old master of a planned failover, that is known to have no valid login */
+    void require() {
+        for (PlanStep step : plan.steps()) {
             if (step instanceof PlanStep.Failover failover) {
                 require(failover.master(), failover.replica(), failover.mode());
             } else if (step instanceof SentinelStep.FailOver failover) {
                 require(failover.master(), failover.replica(), failover.mode());
+            } else if (step instanceof PlanStep.Replicate replicate && isForCopy(replicate)) {
+                requireLogin(replicate.node(), replicate.master());
             }
         }
     }
 
     private void require(NodeId old, NodeId candidate, FailoverMode mode) {
-        boolean isPlanned = mode == FailoverMode.ORDERLY && now.isUsable(old) && now.isUsable(candidate);
-        if (isPlanned && login(old).isRefusedBy(login(candidate))) {
-            throw new RefusedException(PlanObstacle.LOCKED_OUT, old, candidate);
+        if (mode == FailoverMode.ORDERLY) {
+            requireLogin(old, candidate);
+        }
+    }
+
+    /** A member that is a master may be the second master of a split, which must step down in any case. */
+    private boolean isForCopy(PlanStep.Replicate step) {
+        return plan.kind() == PlanKind.CREATE
+                || plan.kind() == PlanKind.ADD_NODE
+                || plan.kind() == PlanKind.REPLICATE
+                        && now.node(step.node()).filter(ClusterNode::isReplica).isPresent();
+    }
+
+    private void requireLogin(NodeId replica, NodeId master) {
+        if (login(replica).isRefusedBy(login(master))) {
+            throw new RefusedException(PlanObstacle.LOCKED_OUT, replica, master);
         }
     }
 
     private ReplicaLogin login(NodeId server) {
-        List<NodeReply> replies = ServerQuery.send(
-                        gateway, now.node(server).orElseThrow().address(), ReplicaLogin.COMMANDS)
-                .toCompletableFuture()
-                .join();
-        return ReplicaLogin.of(ReplicaLogin.settings(replies));
+        return Preflight.addressOf(plan, now, server)
+                .map(address -> ServerQuery.send(gateway, address, ReplicaLogin.COMMANDS))
+                .map(replies -> ReplicaLogin.of(
+                        ReplicaLogin.settings(replies.toCompletableFuture().join())))
+                .orElse(ReplicaLogin.UNKNOWN);
     }
 }

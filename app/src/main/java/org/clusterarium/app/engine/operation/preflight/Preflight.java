@@ -75,7 +75,7 @@ public final class Preflight {
         StepContext context = StepContext.ask(servers, plan, now, options);
         Rights.require(context, plan.steps());
         if (plan.kind() != PlanKind.UNDO) {
-            new LoginGuard(servers.gateway(), now).require(plan.steps());
+            new LoginGuard(servers.gateway(), plan, now).require();
         }
         if (plan.kind() == PlanKind.RESTORE) {
             new TargetCluster(
@@ -102,12 +102,16 @@ public final class Preflight {
         return context;
     }
 
-    /** Asks a member, or a new node of the plan. A node that others have flagged counts as silent, so that no one waits for it. */
-    private static Optional<ServerState> stateOf(ClusterGateway gateway, Plan plan, ClusterTopology now, NodeId node) {
-        Optional<NodeAddress> address = now.node(node).isPresent()
+    /** The address of a member, or of a new node of the plan. Empty for a node that others have flagged, so that no one waits for it. */
+    static Optional<NodeAddress> addressOf(Plan plan, ClusterTopology now, NodeId node) {
+        return now.node(node).isPresent()
                 ? now.node(node).filter(ClusterNode::isUsable).map(ClusterNode::address)
                 : plan.node(node).map(Plan.PlannedNode::address);
-        return address.map(server -> ServerQuery.send(gateway, server, List.of(NodeCommand.of("INFO"))))
+    }
+
+    private static Optional<ServerState> stateOf(ClusterGateway gateway, Plan plan, ClusterTopology now, NodeId node) {
+        return addressOf(plan, now, node)
+                .map(server -> ServerQuery.send(gateway, server, List.of(NodeCommand.of("INFO"))))
                 .flatMap(replies ->
                         ServerState.ofInfo(replies.toCompletableFuture().join().getFirst()));
     }
