@@ -160,9 +160,11 @@ class MigrationWindowTest {
         window.awaitText("migration-right", "Takes the writes");
         assertThat(note).content().isEqualToIgnoringNewLines("new");
         assertThat(fresh.cli("MGET", "early", "key:7", "leftover").lines()).containsExactly("1", "value:7");
-        awaitRowOfOld("Read-only since the switch of a migration: ");
-        assertThat(old.cli("SET", "refused", "1")).contains("NOPERM");
-        awaitRowOfOld("clients still try to write");
+        awaitRowOfOld("Read-only since the switch of a migration: ", () -> {});
+        // only a client that goes on writing has stayed behind: the switch itself refuses writes too
+        awaitRowOfOld(
+                "clients still try to write",
+                () -> assertThat(old.cli("SET", "refused", "1")).contains("NOPERM"));
         window.onFx(() -> window.window().deployments().stream()
                 .filter(open -> open.name().equals("old"))
                 .findFirst()
@@ -201,13 +203,13 @@ class MigrationWindowTest {
         finish();
     }
 
-    private void awaitRowOfOld(String problem) {
+    private void awaitRowOfOld(String problem, Runnable meanwhile) {
         window.showFleet();
-        Await.until(
-                "the fleet says " + problem,
-                60,
-                () -> window.get(() -> window.find(".fleet-problem").stream()
-                        .anyMatch(cell -> ((Label) cell).getText().contains(problem))));
+        Await.until("the fleet says " + problem, 60, () -> {
+            meanwhile.run();
+            return window.get(() -> window.find(".fleet-problem").stream()
+                    .anyMatch(cell -> ((Label) cell).getText().contains(problem)));
+        });
         window.picture("migration-fleet-" + (problem.contains("clients") ? "written" : "read-only"));
         window.press("migrate");
     }
