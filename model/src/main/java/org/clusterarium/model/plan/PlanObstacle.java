@@ -250,7 +250,7 @@ public enum PlanObstacle {
             "{0} has evicted keys (at least {1}) while it got new ones. They are gone from the cluster. Give it more memory"),
     AOF_PENDING("node {0} is still writing its append-only file"),
     CHECKED_REWRITE("CONFIG REWRITE has saved the value (nodes: {0})"),
-    CHECKED_NO_REWRITE("CONFIG REWRITE has failed on {0}, so a restart brings the old value back there: {1}"),
+    CHECKED_NO_REWRITE("CONFIG REWRITE has failed on {0}. Edit the file, or a restart undoes the change: {1}"),
     CHECKED_NO_FILE(
             "CONFIG REWRITE needs a configuration file, and these nodes have none: {0}. A restart brings the old value back there"),
     CHECKED_REWRITE_SKIPPED(
@@ -293,7 +293,7 @@ public enum PlanObstacle {
             "Sentinel {0} refuses the host name: {1}. Use the IP address. Host names need Sentinel 6.2 or later"),
     REPLICAS_FORGOTTEN(
             "The Sentinels know no replica, so they cannot promote {0}. Stop all Sentinels. In the file of each, also of those that were down, name {0} as the master and delete its known-replica line. Then promote {0} here, and start them. Start {1} only as its replica"),
-    FAILOVER_GIVEN_UP("Sentinel {0} gave up the failover, and no replica was promoted. Its log tells why"),
+    FAILOVER_GIVEN_UP("{0} gave up the failover, and no replica was promoted. Its log tells why"),
     LINK_TOO_OLD(
             "Sentinel {0} refuses the replica, because it lost its master {1} s ago. To accept its data, send {2} to this Sentinel and try again. Then set it back to {3}"),
     FAILOVER_CALLED_OFF(

@@ -15,7 +15,6 @@ import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.preflight.Preflight;
-import org.clusterarium.app.engine.operation.preflight.Rights;
 import org.clusterarium.app.engine.operation.run.CreateRollback;
 import org.clusterarium.app.engine.operation.run.JournalFile;
 import org.clusterarium.app.engine.operation.run.OperationRun;
@@ -298,7 +297,7 @@ public abstract class OperationCommand extends ServerCommand {
                 planned.requireNo(Harm.EVICT, gateway);
             }
             if (!yes) {
-                Rights.require(context(session), planned.plan(), planned.topology());
+                requireAccess(session, planned);
             }
             if (!console.json()) {
                 PlanReport.print(console, planned);
@@ -339,10 +338,20 @@ public abstract class OperationCommand extends ServerCommand {
         return context(session);
     }
 
+    /** Names the plan's new nodes by address in a refusal, because the session does not know their ids. */
+    private void requireAccess(Session session, PreviewedPlan planned) {
+        try {
+            Preflight.requireAccess(context(session), planned.plan(), planned.topology());
+        } catch (RefusedException refused) {
+            PlainNames names = new PlainNames(planned.topology(), planned.plan().nodes());
+            throw new RefusedException(names.in(String.valueOf(refused.getMessage())), refused.reason());
+        }
+    }
+
     /** Warns about anything that would stop the plan from starting. Returns false only if a server lacks a command, because another user may run the plan. */
     private boolean mayBegin(Session session, PreviewedPlan planned) {
         try {
-            Rights.require(context(session), planned.plan(), planned.topology());
+            requireAccess(session, planned);
             return true;
         } catch (RefusedException refused) {
             console.warn("it could not begin now: " + refused.getMessage());

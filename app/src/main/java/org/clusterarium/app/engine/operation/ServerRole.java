@@ -7,7 +7,7 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** The master of a server outside a cluster, and the commands that change it. */
 public final class ServerRole {
-    /** Writes the role into the server's file, so that a restart does not undo it. A refusal is harmless: there is no file. */
+    /** Writes the role into the server's file, so that a restart does not undo it. A server without a file refuses it. */
     public static final NodeCommand CONFIG_REWRITE = NodeCommand.of("CONFIG", "REWRITE");
 
     private ServerRole() {}

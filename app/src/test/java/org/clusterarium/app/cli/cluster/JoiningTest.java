@@ -212,6 +212,8 @@ class JoiningTest {
         NodeAddress newcomer = fresh("--masterauth", "sesame");
         String[] add = {"add-node", newcomer.hostAndPort(), seed, "--replica", "--yes"};
 
+        run("add-node", newcomer.hostAndPort(), seed, "--replica", "--dry-run");
+        assertThat(commands.said()).contains("it could not begin now: " + newcomer.hostAndPort() + " cannot log in");
         assertThat(run(add)).as(commands.said()).isEqualTo(1);
         assertThat(commands.said())
                 .contains(newcomer.hostAndPort() + " cannot log in to " + seed)
@@ -220,6 +222,26 @@ class JoiningTest {
 
         send(newcomer, "CONFIG", "SET", "masterauth", "");
         assertThat(run(add)).as(commands.said()).isZero();
+    }
+
+    @Test
+    void aReplicaKeepsItsMasterIfItCouldNotLogInToTheNextOne() {
+        TestDeployment cluster = TestDeployment.cluster(2, 1);
+        started.add(cluster);
+        NodeAddress replica = cluster.addresses().get(2);
+        long masterPort = followedPort(replica);
+        NodeAddress other = cluster.addresses().subList(0, 2).stream()
+                .filter(master -> master.port() != masterPort)
+                .findFirst()
+                .orElseThrow();
+        send(replica, "CONFIG", "SET", "masterauth", "sesame");
+        String name = replica.hostAndPort();
+
+        assertThat(run("replicate", name, name, "--master-id", other.hostAndPort(), "--yes"))
+                .as(commands.said())
+                .isEqualTo(1);
+        assertThat(commands.said()).contains(name + " cannot log in to " + other.hostAndPort());
+        assertThat(followedPort(replica)).isEqualTo(masterPort);
     }
 
     @Test
@@ -249,6 +271,10 @@ class JoiningTest {
         assertThat(commands.said())
                 .contains("the same requirepass and masterauth")
                 .doesNotContain("sesame", "\n;");
+    }
+
+    private long followedPort(NodeAddress replica) {
+        return ((NodeReply.Int) send(replica, "ROLE").items().get(2)).value();
     }
 
     /** As a server that has started with one key, and without its nodes.conf. */

@@ -73,10 +73,7 @@ public final class Preflight {
             SentinelGuard.requireNothingForgotten(servers.gateway(), plan);
         }
         StepContext context = StepContext.ask(servers, plan, now, options);
-        Rights.require(context, plan.steps());
-        if (plan.kind() != PlanKind.UNDO) {
-            new LoginGuard(servers.gateway(), plan, now).require();
-        }
+        requireAccess(context);
         if (plan.kind() == PlanKind.RESTORE) {
             new TargetCluster(
                             servers.gateway(),
@@ -100,6 +97,22 @@ public final class Preflight {
             MoveRisks.requireNoStall(context);
         }
         return context;
+    }
+
+    /**
+     * Checks the user's rights and the replicas' logins before the user is asked to confirm a plan. An operation checks again when it starts. Blocks.
+     *
+     * @throws IllegalStateException naming what is missing, and where
+     */
+    public static void requireAccess(OperationContext servers, Plan plan, ClusterTopology now) {
+        requireAccess(StepContext.ask(servers, plan, now, RunnerOptions.DEFAULT));
+    }
+
+    private static void requireAccess(StepContext context) {
+        Rights.require(context, context.plan().steps());
+        if (context.plan().kind() != PlanKind.UNDO) {
+            new LoginGuard(context.gateway(), context.plan(), context.now()).require();
+        }
     }
 
     /** The address of a member, or of a new node of the plan. Empty for a node that others have flagged, so that no one waits for it. */

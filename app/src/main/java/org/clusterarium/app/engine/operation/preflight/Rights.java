@@ -12,21 +12,17 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.RelayCommands;
-import org.clusterarium.app.engine.operation.OperationContext;
-import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
 import org.clusterarium.app.engine.operation.step.RequiredRights;
 import org.clusterarium.app.engine.operation.step.RequiredRights.Need;
 import org.clusterarium.app.engine.operation.step.StepContext;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Risk;
-import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Checks that the servers' ACL lets this user run the steps. Done before the first step, so that nothing is left half done. Blocks. */
@@ -52,15 +48,6 @@ public final class Rights {
             "watch");
 
     private Rights() {}
-
-    /**
-     * Checks the rights for a plan before the user is asked to confirm it. An operation checks again when it starts.
-     *
-     * @throws IllegalStateException naming what is missing, and where
-     */
-    public static void require(OperationContext context, Plan plan, ClusterTopology now) {
-        require(StepContext.ask(context, plan, now, RunnerOptions.DEFAULT), plan.steps());
-    }
 
     /**
      * Checks the rights for these steps. Servers that cannot report them (before 7.0), or refuse to, are trusted.

@@ -127,6 +127,7 @@ final class AgreementStep implements Step {
                 // mark the new nodes as not banned, so that the agreement after the moves does not wait for a ban again
                 fresh.addAll(contacts.keySet());
                 io.askAll(correctionsOfReplicas(poll.views()));
+                checkReplicasOfNewCluster(io, poll.views());
                 return;
             } else if (poll.missing().isEmpty()) {
                 io.sleep(StepIo.POLL_INTERVAL);
@@ -141,6 +142,22 @@ final class AgreementStep implements Step {
                 pause = Collections.min(List.of(StepIo.POLL_INTERVAL, pause.multipliedBy(2)));
             }
         }
+    }
+
+    /** Other plans wait for the sync of each new replica. */
+    private void checkReplicasOfNewCluster(StepIo io, List<NodeView> views) {
+        if (context.plan().kind() != PlanKind.CREATE) {
+            return;
+        }
+        ReplicaLinks links = new ReplicaLinks(io);
+        views.stream()
+                .flatMap(view -> view.topology().myself().stream())
+                .filter(node -> node.masterId().filter(nodes::contains).isPresent())
+                .collect(Collectors.groupingBy(
+                        node -> node.masterId().orElseThrow(),
+                        TreeMap::new,
+                        Collectors.mapping(node -> context.addressOf(node.id()), Collectors.toList())))
+                .forEach((master, replicas) -> links.check(context.addressOf(master), replicas));
     }
 
     /** @param missing why the nodes do not agree or serve yet; empty if they do */

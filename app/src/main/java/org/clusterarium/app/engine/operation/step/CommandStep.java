@@ -91,8 +91,10 @@ record CommandStep(
 
     @Override
     public void run(StepIo io) {
-        List<NodeReply> replies = io.askAll(
-                commands.stream().map(command -> new Question(server, command)).toList());
+        List<NodeReply> replies = new RoleFiles(io)
+                .askAll(commands.stream()
+                        .map(command -> new Question(server, command))
+                        .toList());
         complaint.apply(replies.getFirst()).ifPresent(reason -> {
             throw new RefusedException(reason);
         });

@@ -30,6 +30,9 @@ final class PromoteStep implements Step {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /** Each FAILOVER that the master gives up has paused its writes. */
+    private static final int MAX_ATTEMPTS = 3;
+
     /** Transient errors of FAILOVER: it is already running, the master does not list the replica as online yet, or it has failed over since the last poll. */
     private static final List<String> TRANSIENT_ERRORS =
             List.of("already in progress", "not online", "when server is a replica");
@@ -44,6 +47,8 @@ final class PromoteStep implements Step {
 
     /** The replica's address as the master lists it. It may differ from the address that all others use. */
     private NodeAddress listedReplica;
+
+    private int attempts;
 
     PromoteStep(StepContext context, PlanStep.Failover step) {
         this.context = context;
@@ -113,8 +118,8 @@ final class PromoteStep implements Step {
                 promote(io, old, promoted);
                 replaced = Optional.of(old).filter(one -> !one.reply().answered());
             } else if (!redirectReplicas(io, servers) && !(isOrderly() && old.isMaster())) {
-                io.askEach(
-                        replaced.isPresent() ? List.of(replica) : List.of(replica, master), ServerRole.CONFIG_REWRITE);
+                new RoleFiles(io).save(replaced.isPresent() ? List.of(replica) : List.of(replica, master));
+                new ReplicaLinks(io).checkFailover(step.master(), replica);
                 return;
             }
             deadline.retry(Reason.of(PlanObstacle.NOT_PROMOTED, step.replica()));
@@ -160,6 +165,16 @@ final class PromoteStep implements Step {
             throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, step.master());
         }
         listedReplica = listedAddress(io, old, candidate);
+        sendFailover(io, old);
+    }
+
+    private void sendFailover(StepIo io, Server old) {
+        if (attempts >= MAX_ATTEMPTS) {
+            if (InfoReply.of(old.reply()).text("master_failover_state").equals(Optional.of("no-failover"))) {
+                throw new RefusedException(PlanObstacle.FAILOVER_GIVEN_UP, step.master());
+            }
+            return;
+        }
         NodeReply reply = io.ask(
                 step.master(),
                 NodeCommand.of(
@@ -173,6 +188,7 @@ final class PromoteStep implements Step {
                 && TRANSIENT_ERRORS.stream().anyMatch(error.message()::contains);
         if (!isTransientError) {
             requireAccepted(reply);
+            attempts++;
         }
     }
 
@@ -231,7 +247,7 @@ final class PromoteStep implements Step {
                 .flatMap(
                         one -> ServerRole.follow(replica).stream().map(command -> new Question(one.address(), command)))
                 .toList();
-        io.askAll(orders);
+        new RoleFiles(io).askAll(orders);
         return !orders.isEmpty();
     }
 

@@ -47,8 +47,10 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
             new PlannedRoles(io).requireOtherCopy(step, topology);
             NodeReply reply = context.isCluster()
                     ? replicate(io)
-                    : io.ask(step.node(), ServerRole.follow(context.addressOf(step.master())))
-                            .getFirst();
+                    : new RoleFiles(io)
+                            .change(
+                                    context.addressOf(step.node()),
+                                    ServerRole.follow(context.addressOf(step.master())));
             if (reply.isOk()) {
                 return;
             } else if (!isUnknownNode(reply)) {

@@ -129,13 +129,14 @@ final class SentinelFailoverStep implements Step {
                         last.masterInfo().isEmpty() ? PlanObstacle.MASTER_MAY_WAKE : PlanObstacle.WRITES_NOT_PAUSED);
             }
             if (hasSteppedDown) {
-                io.ask(master, ServerRole.CONFIG_REWRITE);
+                new RoleFiles(io).save(List.of(context.addressOf(master)));
             }
         }
         // wait until the leader has redirected the other replicas: it begins no other failover before that
         while (leader.isAnySentinelBusy(io) && io.elapsed().toSeconds() < TIMEOUT_SECONDS) {
             io.sleepThroughStop(io.shortPause());
         }
+        new ReplicaLinks(io).checkFailover(master, replica);
     }
 
     private FailoverPoll findMaster(StepIo io) {
@@ -325,7 +326,7 @@ final class SentinelFailoverStep implements Step {
             markUnverified(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
         }
         if (!poll.isMasterDemoted()) {
-            io.ask(master, ServerRole.follow(replica));
+            new RoleFiles(io).change(context.addressOf(master), ServerRole.follow(replica));
         }
         return poll.isMasterDemoted() && poll.allNameReplica();
     }

@@ -65,7 +65,14 @@ public final class StepProgress {
 
     /** Marks the result as unverified because of a node, even if all checks pass. */
     void doubt(PlanObstacle why, NodeId node) {
-        doubts.add(Verification.unverified(why, node));
+        doubt(Verification.unverified(why, node));
+    }
+
+    /** Adds a doubt, unless the step has it already. */
+    void doubt(Verification doubt) {
+        if (!doubts.contains(doubt)) {
+            doubts.add(doubt);
+        }
     }
 
     /** The checks that a later attempt should repeat. */

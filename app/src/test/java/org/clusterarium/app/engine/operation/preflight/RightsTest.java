@@ -88,7 +88,7 @@ class RightsTest {
         Plan plan = new Plan(PlanKind.FIX, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of(step));
         OperationContext context =
                 new OperationContext(server, SecretSupplier.NONE, (node, sink) -> 0, Path.of("unused"));
-        Rights.require(context, plan, cluster(marks));
+        Preflight.requireAccess(context, plan, cluster(marks));
     }
 
     @Test

@@ -1,0 +1,125 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Servers report their planned roles, but a replica copies nothing, or a restart would bring the old roles back. */
+@Tag("slow")
+class UnverifiedRolesTest {
+    @TempDir
+    private Path folder;
+
+    private Commands commands;
+    private final List<AutoCloseable> started = new ArrayList<>();
+
+    @BeforeEach
+    void useFoldersOfTheTest() {
+        commands = new Commands(folder);
+    }
+
+    @AfterEach
+    void end() throws Exception {
+        for (AutoCloseable one : started) {
+            one.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void newRolesAreVerifiedOnlyIfTheServerWithAFileHasSavedThem(boolean maySave) throws IOException {
+        RedisProcess master = keep(RedisProcess.start());
+        RedisProcess other = keep(RedisProcess.startWithFile(Files.writeString(folder.resolve("redis.conf"), "")));
+        // the master has no file, so its refusal means nothing
+        master.ask("ACL", "SETUSER", "default", "-config|rewrite");
+        other.ask("ACL", "SETUSER", "default", maySave ? "+config|rewrite" : "-config|rewrite");
+        String refusal = "CONFIG REWRITE has failed on " + name(other) + ". Edit the file";
+
+        for (String[] command : List.of(
+                new String[] {"cluster", "add-node", name(other), name(master), "--replica", "--yes"},
+                new String[] {"cluster", "failover", name(master), name(other), "--yes"})) {
+            assertThat(commands.execute(command)).as(commands.said()).isZero();
+            assertThat(commands.said()).contains(maySave ? "[OK]" : "Done, not verified");
+            assertThat(commands.said().contains(refusal)).as(commands.said()).isEqualTo(!maySave);
+            assertThat(commands.said()).doesNotContain("failed on " + name(master));
+        }
+        assertThat(other.ask("INFO", "replication")).contains("role:master");
+    }
+
+    @Test
+    void aNewClusterWhoseMastersRefusePsyncIsNotVerified() {
+        List<String> words = new ArrayList<>(List.of("cluster", "create", "--replicas", "1", "--yes"));
+        for (int i = 0; i < 6; i++) {
+            RedisProcess node = keep(RedisProcess.start("--cluster-enabled", "yes"));
+            refuseSync(node);
+            words.add(name(node));
+        }
+
+        assertThat(commands.execute(words.toArray(String[]::new))).isZero();
+        assertThat(commands.said().lines().filter(line -> line.contains("has no link to")))
+                .as(commands.said())
+                .hasSize(3);
+        assertThat(commands.said()).doesNotContain("[OK]");
+    }
+
+    @Test
+    void aSentinelFailoverIsNotVerifiedIfTheOldMasterCannotSync() {
+        TestDeployment pair =
+                keep(TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1));
+        refuseSync(pair.server(1));
+
+        assertThat(commands.execute(
+                        "sentinel", "failover", name(pair.sentinels().getFirst()), "--yes"))
+                .as(commands.said())
+                .isZero();
+        assertThat(commands.said())
+                .contains(name(pair.server(0)) + " has no link to " + name(pair.server(1)))
+                .doesNotContain("[OK]");
+    }
+
+    @Test
+    void aFailoverThatTheMasterGivesUpIsTriedOnlyThreeTimes() {
+        TestDeployment pair = keep(TestDeployment.replicated(TestServer.REDIS_7, 1));
+        RedisProcess master = pair.server(0);
+        refuseSync(pair.server(1));
+
+        assertThat(commands.execute("cluster", "failover", name(master), name(pair.server(1)), "--yes"))
+                .isEqualTo(1);
+        assertThat(commands.said()).contains(name(master) + " gave up the failover");
+        assertThat(master.log().lines().filter(line -> line.contains("FAILOVER requested")))
+                .hasSize(3);
+        Await.until(
+                "the master takes writes",
+                30,
+                () -> master.send("SET", "key", "value").isOk());
+    }
+
+    private static void refuseSync(RedisProcess server) {
+        server.ask("ACL", "SETUSER", "default", "-psync", "-sync");
+    }
+
+    private <T extends AutoCloseable> T keep(T servers) {
+        started.add(servers);
+        return servers;
+    }
+
+    private static String name(RedisProcess server) {
+        return server.address().hostAndPort();
+    }
+}
