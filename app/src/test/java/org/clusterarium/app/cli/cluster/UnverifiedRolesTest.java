@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
@@ -91,6 +92,62 @@ class UnverifiedRolesTest {
         assertThat(commands.said())
                 .contains(name(pair.server(0)) + " has no link to " + name(pair.server(1)))
                 .doesNotContain("[OK]");
+    }
+
+    @Test
+    void aSentinelFailoverIsNotVerifiedIfTheNewMasterCannotWriteItsFile() throws IOException {
+        String master = "127.0.0.1 " + keep(RedisProcess.start()).address().port();
+        Path file = Files.writeString(folder.resolve("redis.conf"), "replicaof " + master);
+        RedisProcess replica = keep(RedisProcess.startWithFile(file));
+        Await.until("the replica is in sync", 30, () -> replica.ask("INFO").contains("master_link_status:up"));
+        RedisProcess sentinel =
+                keep(RedisProcess.startSentinel(TestServer.REDIS_7, "sentinel monitor main " + master + " 1\n"));
+        Await.until(
+                "the Sentinel has read the replica's INFO",
+                30,
+                () -> sentinel.send("SENTINEL", "SLAVES", "main").items().stream()
+                        .anyMatch(fields -> fields.items().contains(NodeReply.Text.of("ok"))));
+        Files.delete(file);
+        Files.createDirectory(file);
+
+        assertThat(commands.execute("sentinel", "failover", name(sentinel), "--yes"))
+                .as(commands.said())
+                .isZero();
+        assertThat(commands.said()).contains("Not verified: CONFIG REWRITE has failed on " + name(replica));
+    }
+
+    @Test
+    void aClusterFailoverIsNotVerifiedIfAnotherReplicaCannotSync() {
+        TestDeployment cluster = keep(TestDeployment.cluster(1, 2));
+        cluster.everywhere("ACL", "SETUSER", "copier", "on", ">sesame", "+@all");
+        cluster.server(2).ask("CONFIG", "SET", "masteruser", "copier", "masterauth", "sesame");
+        cluster.server(1).ask("ACL", "SETUSER", "copier", "-psync", "-sync");
+
+        assertThat(commands.execute("cluster", "failover", name(cluster.server(0)), name(cluster.server(1)), "--yes"))
+                .as(commands.said())
+                .isZero();
+        assertThat(commands.said()).contains("Not verified: replica " + name(cluster.server(2)) + " has no link");
+    }
+
+    @Test
+    void aHangingReplicaIsNamedAsNotMoved() {
+        TestDeployment servers = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
+        servers.server(2).pause();
+        try {
+            assertThat(commands.execute(
+                            "cluster",
+                            "failover",
+                            name(servers.server(0)),
+                            name(servers.server(1)),
+                            "--yes",
+                            "--timeout",
+                            "2000"))
+                    .as(commands.said())
+                    .isZero();
+        } finally {
+            servers.server(2).resume();
+        }
+        assertThat(commands.said()).contains("Not verified: " + name(servers.server(2)) + " was down");
     }
 
     @Test

@@ -127,7 +127,7 @@ final class AgreementStep implements Step {
                 // mark the new nodes as not banned, so that the agreement after the moves does not wait for a ban again
                 fresh.addAll(contacts.keySet());
                 io.askAll(correctionsOfReplicas(poll.views()));
-                checkReplicasOfNewCluster(io, poll.views());
+                checkLinks(io, poll.views());
                 return;
             } else if (poll.missing().isEmpty()) {
                 io.sleep(StepIo.POLL_INTERVAL);
@@ -144,20 +144,19 @@ final class AgreementStep implements Step {
         }
     }
 
-    /** Other plans wait for the sync of each new replica. */
-    private void checkReplicasOfNewCluster(StepIo io, List<NodeView> views) {
-        if (context.plan().kind() != PlanKind.CREATE) {
-            return;
+    /** Checks the replicas of a new cluster, or of a promoted node. Other plans wait for the sync of each new replica. */
+    private void checkLinks(StepIo io, List<NodeView> views) {
+        if (context.plan().kind() == PlanKind.CREATE) {
+            new ReplicaLinks(io).checkCluster(views, nodes::contains);
+        } else if (context.plan().kind() == PlanKind.FAILOVER) {
+            new ReplicaLinks(io).checkCluster(views, this::isPromoted);
         }
-        ReplicaLinks links = new ReplicaLinks(io);
-        views.stream()
-                .flatMap(view -> view.topology().myself().stream())
-                .filter(node -> node.masterId().filter(nodes::contains).isPresent())
-                .collect(Collectors.groupingBy(
-                        node -> node.masterId().orElseThrow(),
-                        TreeMap::new,
-                        Collectors.mapping(node -> context.addressOf(node.id()), Collectors.toList())))
-                .forEach((master, replicas) -> links.check(context.addressOf(master), replicas));
+    }
+
+    private boolean isPromoted(NodeId node) {
+        return context.plan().steps().stream()
+                .anyMatch(step -> step instanceof PlanStep.Failover failover
+                        && failover.replica().equals(node));
     }
 
     /** @param missing why the nodes do not agree or serve yet; empty if they do */

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
@@ -120,9 +121,23 @@ final class PromoteStep implements Step {
             } else if (!redirectReplicas(io, servers) && !(isOrderly() && old.isMaster())) {
                 new RoleFiles(io).save(replaced.isPresent() ? List.of(replica) : List.of(replica, master));
                 new ReplicaLinks(io).checkFailover(step.master(), replica);
+                noteSilentReplicas(io, servers);
                 return;
             }
             deadline.retry(Reason.of(PlanObstacle.NOT_PROMOTED, step.replica()));
+        }
+    }
+
+    /** A replica that has got no REPLICAOF follows the old master when it returns. */
+    private void noteSilentReplicas(StepIo io, List<Server> servers) {
+        for (ClusterNode follower : context.now().replicasOf(step.master())) {
+            NodeAddress address = context.addressOf(follower.id());
+            if (servers.stream()
+                    .noneMatch(
+                            one -> one.address().equals(address) && one.reply().answered())) {
+                io.progress()
+                        .doubt(Verification.unverified(PlanObstacle.REPLICA_NOT_MOVED, follower.id(), step.replica()));
+            }
         }
     }
 

@@ -3,12 +3,17 @@ package org.clusterarium.app.engine.operation.step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -36,19 +41,45 @@ final class ReplicaLinks {
                 successor,
                 Stream.concat(context.now().node(former).stream(), context.now().heirsOf(former).stream())
                         .filter(ClusterNode::isUsable)
-                        .map(node -> context.addressOf(node.id()))
+                        .map(ClusterNode::id)
                         .toList());
     }
 
-    /** Marks the step as not verified for each of these servers that follows the master, but gets no link. All calls share one timeout. */
-    void check(NodeAddress master, List<NodeAddress> servers) {
+    /** Checks the replicas that these views of a cluster show at the chosen masters. */
+    void checkCluster(List<NodeView> views, Predicate<NodeId> isChosen) {
+        views.stream()
+                .flatMap(view -> view.topology().myself().stream())
+                .filter(node -> node.masterId().filter(isChosen).isPresent())
+                .collect(Collectors.groupingBy(
+                        node -> node.masterId().orElseThrow(),
+                        TreeMap::new,
+                        Collectors.mapping(ClusterNode::id, Collectors.toList())))
+                .forEach((master, replicas) -> check(io.context().addressOf(master), replicas));
+    }
+
+    /** Marks the step as not verified for each of these nodes that follows the master, but gets no link. All calls share one timeout. */
+    private void check(NodeAddress master, List<NodeId> nodes) {
+        List<NodeAddress> servers = nodes.stream().map(io.context()::addressOf).toList();
+        List<NodeAddress> awaited = awaitedByPlan();
         List<NodeAddress> unlinked = unlinked(master, servers);
-        while (!unlinked.isEmpty() && !deadline.isOver()) {
+        while (!awaited.containsAll(unlinked) && !deadline.isOver()) {
             io.sleepThroughStop(io.shortPause());
             unlinked = unlinked(master, servers);
         }
-        unlinked.forEach(replica -> io.progress()
-                .doubt(Verification.unverified(PlanObstacle.NO_LINK, replica.hostAndPort(), master.hostAndPort())));
+        unlinked.stream()
+                .filter(replica -> !awaited.contains(replica))
+                .forEach(replica -> io.progress()
+                        .doubt(Verification.unverified(
+                                PlanObstacle.NO_LINK, replica.hostAndPort(), master.hostAndPort())));
+    }
+
+    /** These replicas have a step of their own, which can be resumed after a repair. */
+    private List<NodeAddress> awaitedByPlan() {
+        return io.context().plan().steps().stream()
+                .flatMap(
+                        step -> step instanceof PlanStep.AwaitReplica wait ? Stream.of(wait.replica()) : Stream.empty())
+                .map(io.context()::addressOf)
+                .toList();
     }
 
     /** Counts the master's replicas instead of matching them, because it may list them under other addresses. */

@@ -32,23 +32,33 @@ record RoleFiles(StepIo io) {
                 .toList());
     }
 
+    /** Repeats the CONFIG REWRITE of a Sentinel, which ignores its result. The Sentinel may have rights, or know names of commands, that this user lacks. */
+    void saveAfterSentinel(NodeAddress server) {
+        if (io.ask(server, ServerRole.CONFIG_REWRITE) instanceof NodeReply.Error refusal
+                && !refusal.forbidsCommand()
+                && !refusal.isUnknownCommand()) {
+            note(server, refusal);
+        }
+    }
+
     /** As {@link StepIo#askAll}. */
     List<NodeReply> askAll(List<Question> questions) {
         List<NodeReply> replies = io.askAll(questions);
         for (int i = 0; i < questions.size(); i++) {
-            NodeAddress server = questions.get(i).node();
             if (questions.get(i).command().equals(ServerRole.CONFIG_REWRITE)
-                    && replies.get(i) instanceof NodeReply.Error refusal
-                    && !refusal.message().contains(NO_FILE)
-                    && hasFile(server)) {
-                io.progress()
-                        .doubt(Verification.unverified(
-                                PlanObstacle.CHECKED_NO_REWRITE,
-                                List.of(server.hostAndPort()),
-                                Reason.fromReply(refusal)));
+                    && replies.get(i) instanceof NodeReply.Error refusal) {
+                note(questions.get(i).node(), refusal);
             }
         }
         return replies;
+    }
+
+    private void note(NodeAddress server, NodeReply.Error refusal) {
+        if (!refusal.message().contains(NO_FILE) && hasFile(server)) {
+            io.progress()
+                    .doubt(Verification.unverified(
+                            PlanObstacle.CHECKED_NO_REWRITE, List.of(server.hostAndPort()), Reason.fromReply(refusal)));
+        }
     }
 
     private boolean hasFile(NodeAddress server) {

@@ -136,6 +136,7 @@ final class SentinelFailoverStep implements Step {
         while (leader.isAnySentinelBusy(io) && io.elapsed().toSeconds() < TIMEOUT_SECONDS) {
             io.sleepThroughStop(io.shortPause());
         }
+        new RoleFiles(io).saveAfterSentinel(replica);
         new ReplicaLinks(io).checkFailover(master, replica);
     }
 
