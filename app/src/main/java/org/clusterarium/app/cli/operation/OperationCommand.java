@@ -338,14 +338,18 @@ public abstract class OperationCommand extends ServerCommand {
         return context(session);
     }
 
-    /** Names the plan's new nodes by address in a refusal, because the session does not know their ids. */
     private void requireAccess(Session session, PreviewedPlan planned) {
         try {
             Preflight.requireAccess(context(session), planned.plan(), planned.topology());
         } catch (RefusedException refused) {
-            PlainNames names = new PlainNames(planned.topology(), planned.plan().nodes());
-            throw new RefusedException(names.in(String.valueOf(refused.getMessage())), refused.reason());
+            throw withAddresses(refused, planned, "");
         }
+    }
+
+    /** Replaces the ids of nodes in a refusal, and appends the hint. The session does not know the ids of the plan's new nodes. */
+    private static RefusedException withAddresses(RefusedException refused, PreviewedPlan planned, String hint) {
+        PlainNames names = new PlainNames(planned.topology(), planned.plan().nodes());
+        return new RefusedException(names.in(String.valueOf(refused.getMessage())) + hint, refused.reason());
     }
 
     /** Warns about anything that would stop the plan from starting. Returns false only if a server lacks a command, because another user may run the plan. */
@@ -387,8 +391,7 @@ public abstract class OperationCommand extends ServerCommand {
                     " Nothing was changed; if it is gone for good, run sentinel reset --forget-servers.";
                 default -> "";
             };
-            String words = new PlainNames(now, plan.nodes()).in(String.valueOf(refused.getMessage()));
-            throw new RefusedException(words + hint, refused.reason());
+            throw withAddresses(refused, planned, hint);
         }
     }
 

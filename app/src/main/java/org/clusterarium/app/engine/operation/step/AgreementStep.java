@@ -144,7 +144,7 @@ final class AgreementStep implements Step {
         }
     }
 
-    /** Checks the replicas of a new cluster, or of a promoted node. Other plans wait for the sync of each new replica. */
+    /** Checks the replicas of a new cluster, or of the node that a failover plan has promoted. */
     private void checkLinks(StepIo io, List<NodeView> views) {
         if (context.plan().kind() == PlanKind.CREATE) {
             new ReplicaLinks(io).checkCluster(views, nodes::contains);

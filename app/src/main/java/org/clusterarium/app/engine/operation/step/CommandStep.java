@@ -91,11 +91,7 @@ record CommandStep(
 
     @Override
     public void run(StepIo io) {
-        List<NodeReply> replies = new RoleFiles(io)
-                .askAll(commands.stream()
-                        .map(command -> new Question(server, command))
-                        .toList());
-        complaint.apply(replies.getFirst()).ifPresent(reason -> {
+        complaint.apply(new RoleFiles(io).change(server, commands)).ifPresent(reason -> {
             throw new RefusedException(reason);
         });
     }

@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeAddress;
 record RoleFiles(StepIo io) {
     private static final String NO_FILE = "without a config file";
 
-    /** Sends the commands of {@link ServerRole} to a server, and returns the reply to the first one. */
+    /** Sends commands to a server, such as those of {@link ServerRole}, and returns the reply to the first one. */
     NodeReply change(NodeAddress server, List<NodeCommand> commands) {
         return askAll(commands.stream()
                         .map(command -> new Question(server, command))
