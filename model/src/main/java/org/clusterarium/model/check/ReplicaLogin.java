@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -13,15 +14,17 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SecretLabels;
 
 /**
- * Whether a server could log in to another one as its replica. A wrong {@code masterauth} shows only when the replica connects again.
+ * Whether a server could log in to another one as its replica, and send PSYNC. A wrong {@code masterauth} shows only when the replica connects again.
+ * Without PSYNC, a replica tries SYNC. It then acknowledges nothing, and may get no writes: findings/replica-without-psync-is-up-but-gets-no-writes.sh.
  *
  * <p>A login is written {@code user#password}, with a {@linkplain SecretLabels label} for the password. The user is empty without {@code masteruser}.
  *
  * @param sent the login that the server sends to a master; empty if unknown
  * @param accepted the logins that it accepts, with spaces between them; empty if unknown
+ * @param withoutPsync its users that are known to lack the right to PSYNC
  */
-public record ReplicaLogin(Optional<String> sent, Optional<String> accepted) {
-    public static final ReplicaLogin UNKNOWN = new ReplicaLogin(Optional.empty(), Optional.empty());
+public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set<String> withoutPsync) {
+    public static final ReplicaLogin UNKNOWN = of(Map.of());
 
     /** The commands to send to each server. All replies must come through one gateway, so that their password labels can be compared. */
     public static final List<NodeCommand> COMMANDS = List.of(
@@ -32,12 +35,23 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted) {
 
     private static final String SENT = "login-sent";
     private static final String ACCEPTED = "logins-accepted";
+    private static final String WITHOUT_PSYNC = "users-without-psync";
     private static final String WITHOUT_PASSWORD = "#";
     static final String ANY = "*";
 
+    /** The names by which an ACL rule can mean PSYNC ({@code commands/psync.json}). */
+    private static final Pattern PSYNC_RULE = Pattern.compile("[+-](psync|@all|@admin|@slow|@dangerous)");
+
+    public ReplicaLogin {
+        withoutPsync = Set.copyOf(withoutPsync);
+    }
+
     /** Reads the entries of {@link #settings} among the settings of a server. */
     public static ReplicaLogin of(Map<String, String> settings) {
-        return new ReplicaLogin(Optional.ofNullable(settings.get(SENT)), Optional.ofNullable(settings.get(ACCEPTED)));
+        return new ReplicaLogin(
+                Optional.ofNullable(settings.get(SENT)),
+                Optional.ofNullable(settings.get(ACCEPTED)),
+                WriteRights.names(settings, WITHOUT_PSYNC));
     }
 
     /**
@@ -74,7 +88,20 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted) {
                 rule -> logins.addAll(logins(List.of(rule.text().orElse("").split(" ")))));
         Map<String, String> settings = new HashMap<>(WriteRights.settings(rules));
         settings.put(ACCEPTED, String.join(" ", logins));
+        settings.put(WITHOUT_PSYNC, WriteRights.names(WriteRights.lines(rules).filter(ReplicaLogin::forbidsPsync)));
         return settings;
+    }
+
+    /** Whether a line of ACL LIST takes PSYNC away, and no selector grants it. The last rule that means the command decides. */
+    private static boolean forbidsPsync(String line) {
+        List<String> deciding = WriteRights.selectors(line)
+                .flatMap(
+                        rules -> Stream.of(rules.split(" "))
+                                .filter(PSYNC_RULE.asMatchPredicate())
+                                .reduce((earlier, later) -> later)
+                                .stream())
+                .toList();
+        return !deciding.isEmpty() && deciding.stream().allMatch(rule -> rule.startsWith("-"));
     }
 
     private static Optional<String> value(NodeReply pair) {
@@ -101,9 +128,15 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted) {
                 .toList();
     }
 
-    /** Whether that master would refuse this server's login; false if unknown. */
+    /** Whether that master would refuse this server's login, or its PSYNC; false if unknown. */
     public boolean isRefusedBy(ReplicaLogin master) {
-        return sent.filter(master::refuses).isPresent();
+        return sent.filter(login -> master.refuses(login) || master.withoutPsync.contains(userOf(login)))
+                .isPresent();
+    }
+
+    private static String userOf(String login) {
+        String user = login.substring(0, login.lastIndexOf('#'));
+        return user.isEmpty() ? "default" : user;
     }
 
     /** Whether this server refuses a client that does not log in; false if unknown. */

@@ -39,13 +39,15 @@ public record WriteRights(Set<String> writers, Map<String, Set<String>> keys) {
 
     /** Converts a reply to ACL LIST into settings entries. */
     static Map<String, String> settings(List<NodeReply> users) {
-        List<String> lines = users.stream()
-                .flatMap(user -> user.text().stream())
-                .filter(line -> line.startsWith("user "))
-                .toList();
+        List<String> lines = lines(users).toList();
         return Map.of(
                 WRITERS, names(lines.stream().filter(line -> selectors(line).anyMatch(WriteRights::permitWrites))),
                 KEYS, lines.stream().map(WriteRights::nameAndPatterns).collect(Collectors.joining("\n")));
+    }
+
+    /** The lines of a reply to ACL LIST that describe a user. */
+    static Stream<String> lines(List<NodeReply> users) {
+        return users.stream().flatMap(user -> user.text().stream()).filter(line -> line.startsWith("user "));
     }
 
     /** Reads the entries of {@link #settings}. */
@@ -92,7 +94,7 @@ public record WriteRights(Set<String> writers, Map<String, Set<String>> keys) {
     }
 
     /** A selector grants rights that the other rules of its user cannot take away. */
-    private static Stream<String> selectors(String line) {
+    static Stream<String> selectors(String line) {
         return Stream.of(line.split("[()]", -1));
     }
 
@@ -115,11 +117,11 @@ public record WriteRights(Set<String> writers, Map<String, Set<String>> keys) {
         return Stream.of(rules.split(" ", -1)).filter(ALL_WRITES::contains).reduce((earlier, later) -> later);
     }
 
-    private static String names(Stream<String> lines) {
+    static String names(Stream<String> lines) {
         return lines.map(WriteRights::name).collect(Collectors.joining(" "));
     }
 
-    private static Set<String> names(Map<String, String> settings, String key) {
+    static Set<String> names(Map<String, String> settings, String key) {
         return Stream.of(settings.getOrDefault(key, "").split(" ", -1))
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());

@@ -186,7 +186,7 @@ public enum PlanObstacle {
     MASTER_HANGS(
             "Master {0} does not answer, so a failover would lose writes. Make a new plan when the other nodes have lost it. Outside a cluster, a new plan can also replace it without its help (--takeover)"),
     LOCKED_OUT(
-            "{0} cannot log in to {1}, so it copies nothing while that server is its master. Correct its masterauth or masteruser"),
+            "{0} cannot log in to {1}, or may not send PSYNC there. It cannot be a working replica of that server. Correct its masterauth, its masteruser or the ACL rules"),
     NO_MEMBER_YET("Only members of the cluster can take slots. Try again in a minute: {0}"),
     NOT_WHOLE("The cluster has errors that must be fixed before slots can move. Errors on the page Findings: {0}"),
     NO_RIGHTS(
@@ -371,7 +371,7 @@ public enum PlanObstacle {
             "Keys of {0} ({1}) would not reach the replica {2} ({3}), because it cannot read their format. Upgrade this replica first"),
     SEES_OTHERWISE("it changed its view of the slots again"),
     NOT_ACCEPTED(
-            "node {0} is not known to {1} yet: either it was removed less than a minute ago, or its cluster bus does not answer"),
+            "node {0} is not known to {1} yet. If that lasts, it was removed less than a minute ago, or its cluster bus does not answer"),
     WITHOUT_ADDRESS("the address of node {0} is not known to {1}"),
     NO_BUS_LINK(
             "the cluster bus does not connect node {0} with {1}: each must reach the bus port of the other. A node that was just removed must also wait a minute"),
@@ -390,7 +390,7 @@ public enum PlanObstacle {
     FOLLOWS_NOT("node {0} does not follow its new master"),
     STILL_COPIES("replica {0} is still copying the data of {1}"),
     NO_LINK(
-            "replica {0} has no link to {1} or does not catch up. If that lasts, its log says why: often masterauth is missing or wrong"
+            "replica {0} has no link to {1} or does not catch up. If that lasts, its log says why: often masterauth is wrong, PSYNC is forbidden"
                     + ", or the master is newer than it can read"),
     NO_TAKEOVER("replica {0} does not take over: {1}"),
     OTHER_NAME("master {0} lists its replica {1} as {2}, but it is not there. Set replica-announce-ip on the replica"),

@@ -368,7 +368,7 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record SuccessorLacksUsers(NodeId replica, NodeId master, String users) implements Risk {}
 
-    /** The old master or another replica could not log in to the successor, so it would copy nothing. For the old master, a planned failover is refused. */
+    /** A future master would refuse the login or the PSYNC of a server. For a new replica, or the old master of a planned failover, the plan is refused. */
     @WireName("FollowerLockedOut")
     @Rated(Level.HIGH)
     record FollowerLockedOut(NodeId node, NodeId successor) implements Risk {}

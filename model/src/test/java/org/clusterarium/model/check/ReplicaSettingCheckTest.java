@@ -49,6 +49,29 @@ class ReplicaSettingCheckTest {
                 .isEqualTo(isRefused);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "+@all,                              false",
+        "+@all -sync,                        false",
+        "+@all -psync,                       true",
+        "+@all -@dangerous,                  true",
+        "+@all -@admin +psync,               false",
+        "-@all +psync +replconf +ping,       false",
+        "-@all +@read +@write,               true",
+        "-@all +@slow,                       false",
+        "-@all (~* resetchannels -@all +psync), false",
+        "+@all (~* resetchannels -@all +get), false",
+        "-@all (~* resetchannels -@all +get), true"
+    })
+    void theUserOfAReplicaNeedsTheRightToPsync(String rules, boolean isRefused) {
+        Map<String, String> named =
+                login("", "", "", texts("user default on nopass -@all", "user sync on " + HASH + " " + rules));
+        assertThat(isRefused(login("secret", "sync", "", DENIED), named)).isEqualTo(isRefused);
+
+        Map<String, String> open = login("", "", "", texts("user default on nopass " + rules));
+        assertThat(isRefused(login("", "", "", DENIED), open)).isEqualTo(isRefused);
+    }
+
     @Test
     void withoutTheRulesOnlyAMissingPasswordIsKnownToFail() {
         Map<String, String> master = login("", "", "secret", DENIED);

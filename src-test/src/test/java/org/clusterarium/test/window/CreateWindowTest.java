@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
@@ -69,6 +70,11 @@ class CreateWindowTest {
             window.picture("create-staged-light-zh");
             window.onFx(() -> window.window().language().set(Locale.ENGLISH));
             window.click("operation-operate");
+            Node plan = window.node("staged-plan");
+            Await.until(
+                    "the plan has the focus, and not Discard",
+                    30,
+                    () -> window.get(() -> plan.equals(plan.getScene().getFocusOwner())));
             window.click("operation-apply");
             window.awaitText("operation-phase", "DONE");
 

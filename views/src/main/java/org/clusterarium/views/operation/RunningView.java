@@ -243,6 +243,12 @@ final class RunningView extends VBox {
                 press.consume();
             }
         });
+        // it appears in the place of Cancel, and would hide how far the operation got
+        close.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
+            if (press.getClickCount() > 1 && operation.phase() == OperationPhase.CANCELLED) {
+                press.consume();
+            }
+        });
         cancel.setDisable(operation.phase() == OperationPhase.CANCELLING);
         buttons.getChildren()
                 .setAll(

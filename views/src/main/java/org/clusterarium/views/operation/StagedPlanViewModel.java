@@ -426,15 +426,14 @@ public final class StagedPlanViewModel {
     /** Scans the slots that move in the background. The preview is shown at once, and gets the results when they arrive. */
     private void scanKeys() {
         stopKeyScan();
-        Optional<Plan> plan = staged.get()
-                .map(StagedPlan::plan)
-                .filter(shown -> !shown.moves().isEmpty());
+        Optional<Plan> plan =
+                staged.get().filter(StagedPlan::needsLookAtServers).map(StagedPlan::plan);
         Optional<Inspection> port = moment.inspection();
         if (plan.isEmpty() || port.isEmpty()) {
             return;
         }
         SurveyProgress scanProgress = keyScanTracker.begin();
-        scanningKeys.set(true);
+        scanningKeys.set(!plan.get().moves().isEmpty());
         port.get()
                 .contents(plan.get(), scanProgress)
                 .whenComplete((found, failure) -> windowThread.execute(() -> {

@@ -216,6 +216,10 @@ final class StagedView extends VBox {
             apply.setUserData(state);
             apply.setText(text);
             StripContext.allow(applyHolder, apply, obstacle.map(words::obstacle), words.get("staged.apply.help"));
+            if (!observing && operate.isFocused()) {
+                // JavaFX would focus Discard, and a second key press would drop the plan
+                requestFocus();
+            }
             Parts.show(operate, observing);
         }
         if (starting) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
+import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
@@ -322,6 +323,42 @@ class LiveTabTest extends LiveTabFixture {
 
         press("#chaos-toggle");
         assertThat(isShown("#operation-close")).isTrue();
+    }
+
+    @Test
+    void theSecondHalfOfADoubleClickOnCancelDoesNotPressClose() {
+        open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
+        act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
+        act(() -> window.operations().apply());
+        act(() -> port.happens(new OperationEvent.Cancel()));
+        Button close = (Button) view.lookup("#operation-close");
+
+        act(() -> close.fireEvent(mousePress(2)));
+        assertThat(close.isArmed()).isFalse();
+        act(() -> close.fireEvent(mousePress(1)));
+        assertThat(close.isArmed()).isTrue();
+    }
+
+    private static MouseEvent mousePress(int clicks) {
+        return new MouseEvent(
+                MouseEvent.MOUSE_PRESSED,
+                0,
+                0,
+                0,
+                0,
+                MouseButton.PRIMARY,
+                clicks,
+                false,
+                false,
+                false,
+                false,
+                true,
+                false,
+                false,
+                false,
+                false,
+                true,
+                null);
     }
 
     @Test

@@ -13,9 +13,14 @@ import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.HealthCheck;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
@@ -24,13 +29,16 @@ import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.PlanWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code cluster fix}. */
-@Command(name = "fix", description = "Repairs what 'cluster check' finds. It shows the plan first.")
+@Command(
+        name = "fix",
+        description = "Repairs the slots and members that 'cluster check' finds damaged. It shows the plan first.")
 public final class FixCommand extends OperationCommand.Throttled {
     @Mixin
     private final Seeds seeds = new Seeds();
@@ -135,6 +143,24 @@ public final class FixCommand extends OperationCommand.Throttled {
         if (exit == 0 && !dryRun && !planned.plan().isEmpty() && !console.json()) {
             planned.notes().forEach(note -> console.println("[NOTE] Still to do: " + note));
         }
+        if (planned.plan().isEmpty() && planned.notes().isEmpty() && !console.json()) {
+            printOtherProblems(planned.survey());
+        }
         return planned.notes().isEmpty() ? exit : 1;
+    }
+
+    /** "Nothing to do" alone would sound like a healthy cluster. No plan repairs a replica's link or a master that refuses writes. */
+    private void printOtherProblems(ClusterSurvey survey) {
+        FindingWords words = FindingWords.ofAddresses(survey.picture().topology(), Locale.ENGLISH);
+        List<Finding> others = HealthCheck.check(survey.observation()).stream()
+                .filter(finding -> finding.state() == HealthState.OUTAGE
+                        || finding instanceof ReplicationFinding && finding.state() == HealthState.AT_RISK)
+                .toList();
+        words.describeGrouped(others)
+                .values()
+                .forEach(problem -> console.println("[NOTE] Not repaired here: " + problem));
+        if (!others.isEmpty()) {
+            console.println("cluster check tells what helps.");
+        }
     }
 }

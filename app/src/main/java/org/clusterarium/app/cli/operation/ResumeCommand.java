@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.base.SourceLogin;
 import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.backup.DataRestore;
 import org.clusterarium.app.engine.operation.run.JournalFile;
 import org.clusterarium.app.engine.operation.run.MasterRestarts;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
@@ -125,9 +126,7 @@ public final class ResumeCommand extends ServerCommand {
         session.sentinels();
         PlainNames names = new PlainNames(session.topology(), plan.nodes());
         if (dryRun && !rollsBack) {
-            return new RecoveryReport(console, views, plan.nodes())
-                    .printRemaining(
-                            RecoveryAdvisor.advise(OperationRun.left(path), views), path, JournalFile.isInUse(path));
+            return withLeaveHint(names, () -> printRemaining(path, views, plan));
         }
         if (dryRun) {
             return withLeaveHint(names, () -> printRollback(session, path, views));
@@ -154,6 +153,18 @@ public final class ResumeCommand extends ServerCommand {
                                     run,
                                     () -> OperationReport.cancelIfNothingChanged(run, run.resume(views))));
         }
+    }
+
+    private int printRemaining(Path path, List<NodeView> views, Plan plan) throws IOException {
+        Recovery recovery = RecoveryAdvisor.advise(OperationRun.left(path), views);
+        for (Recovery.StepAdvice advice : recovery.steps()) {
+            if (advice.verdict() != Recovery.StepAdvice.Verdict.ALREADY_DONE
+                    && advice.resumeAs() instanceof PlanStep.RestoreData restore) {
+                DataRestore.requirePlannedBackup(restore);
+            }
+        }
+        return new RecoveryReport(console, views, plan.nodes())
+                .printRemaining(recovery, path, JournalFile.isInUse(path));
     }
 
     private RunnerOptions options() {

@@ -201,7 +201,7 @@ class JoiningTest {
                 .contains("its masterauth or masteruser is missing or wrong")
                 .doesNotContain("sesame");
         assertThat(run("failover", seed, seed, "--yes")).as(commands.said()).isEqualTo(1);
-        assertThat(commands.said()).contains("Correct its masterauth or masteruser first");
+        assertThat(commands.said()).contains("First correct its masterauth");
     }
 
     @Test
@@ -213,6 +213,8 @@ class JoiningTest {
         String[] add = {"add-node", newcomer.hostAndPort(), seed, "--replica", "--yes"};
 
         run("add-node", newcomer.hostAndPort(), seed, "--replica", "--dry-run");
+        assertThat(commands.said())
+                .containsPattern("WARNING. " + newcomer.hostAndPort() + " .* cannot log in to " + seed);
         assertThat(commands.said()).contains("it could not begin now: " + newcomer.hostAndPort() + " cannot log in");
         assertThat(run(add)).as(commands.said()).isEqualTo(1);
         assertThat(commands.said())

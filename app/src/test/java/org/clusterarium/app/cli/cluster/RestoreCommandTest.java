@@ -268,7 +268,7 @@ class RestoreCommandTest {
     }
 
     @Test
-    void thePreviewOfARollbackSaysThatRestoredKeysStay() throws IOException {
+    void previewsOfAnInterruptedRestoreNameTheKeysThatStayAndAReplacedBackup() throws IOException {
         try (TestDeployment cluster = TestDeployment.cluster(1, 0)) {
             String seed = cluster.addresses().getFirst().hostAndPort();
             must(cluster, "SET", "order", "paid");
@@ -286,6 +286,14 @@ class RestoreCommandTest {
             assertThat(commands.execute("cluster", "resume", seed, "--roll-back", "--dry-run"))
                     .isEqualTo(1);
             assertThat(commands.said()).contains("only some of the keys").doesNotContain("Nothing to do");
+
+            commands.execute("cluster", "resume", seed, "--dry-run");
+            assertThat(commands.said()).contains("to be completed");
+            try (TestDeployment other = TestDeployment.cluster(1, 0)) {
+                assertThat(backUp(other)).as(commands.said()).isZero();
+            }
+            assertThat(commands.execute("cluster", "resume", seed, "--dry-run")).isEqualTo(1);
+            assertThat(commands.said()).contains("holds another backup now");
         }
     }
 

@@ -122,6 +122,7 @@ class UnverifiedRolesTest {
         cluster.everywhere("ACL", "SETUSER", "copier", "on", ">sesame", "+@all");
         cluster.server(2).ask("CONFIG", "SET", "masteruser", "copier", "masterauth", "sesame");
         cluster.server(1).ask("ACL", "SETUSER", "copier", "-psync", "-sync");
+        cluster.server(1).ask("ACL", "SETUSER", "default", "-acl|list");
 
         assertThat(commands.execute("cluster", "failover", name(cluster.server(0)), name(cluster.server(1)), "--yes"))
                 .as(commands.said())
@@ -167,8 +168,35 @@ class UnverifiedRolesTest {
                 () -> master.send("SET", "key", "value").isOk());
     }
 
+    @Test
+    void aRepairWithNothingToDoNamesAReplicaWithoutALink() {
+        TestDeployment cluster = keep(TestDeployment.cluster(1, 1));
+        RedisProcess master = cluster.server(0);
+        assertThat(commands.execute("cluster", "fix", name(master), "--yes")).isZero();
+        assertThat(commands.said()).contains("Nothing to do").doesNotContain("Not repaired");
+
+        refuseSync(master);
+        master.ask("CLIENT", "KILL", "TYPE", "replica");
+        Await.until("the link is down", 30, () -> cluster.server(1).ask("INFO").contains("master_link_status:down"));
+
+        assertThat(commands.execute("cluster", "fix", name(master), "--yes")).isZero();
+        assertThat(commands.said()).containsPattern("Not repaired here: .*" + name(cluster.server(1)));
+    }
+
+    @Test
+    void aFailoverDoesNotBeginIfTheOldMasterIsKnownToLackTheRightToPsync() {
+        TestDeployment pair = keep(TestDeployment.replicated(TestServer.REDIS_7, 1));
+        pair.server(1).ask("ACL", "SETUSER", "default", "-psync");
+
+        assertThat(commands.execute("cluster", "failover", name(pair.server(0)), name(pair.server(1)), "--yes"))
+                .isEqualTo(1);
+        assertThat(commands.said()).contains("may not send PSYNC there");
+        assertThat(pair.server(0).log()).doesNotContain("FAILOVER requested");
+    }
+
+    /** Also hides the rules, so that no check before the plan can know of the refusal. */
     private static void refuseSync(RedisProcess server) {
-        server.ask("ACL", "SETUSER", "default", "-psync", "-sync");
+        server.ask("ACL", "SETUSER", "default", "-psync", "-sync", "-acl|list");
     }
 
     private <T extends AutoCloseable> T keep(T servers) {

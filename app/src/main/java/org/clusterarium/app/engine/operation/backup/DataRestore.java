@@ -115,7 +115,7 @@ public final class DataRestore {
                     }
                     continue;
                 }
-                requirePlannedBackup(shards);
+                requirePlannedBackup(step, shards);
                 cluster.loadFunctions(functions(shards), owners);
                 trouble = send(shards, wanted, owners);
             } catch (RefusedException refused) {
@@ -135,8 +135,17 @@ public final class DataRestore {
         return false;
     }
 
-    /** A later backup can take the place of the planned one, above all while a restore is interrupted. */
-    private void requirePlannedBackup(List<BackupFiles.Shard> shards) throws IOException {
+    /**
+     * Checks the folder of a step. A later backup can take the place of the planned one, above all while a restore is interrupted.
+     *
+     * @throws RefusedException if the folder holds no backup, or another one
+     */
+    public static void requirePlannedBackup(PlanStep.RestoreData step) throws IOException {
+        requirePlannedBackup(step, new BackupFiles(Path.of(step.folder())).shards());
+    }
+
+    private static void requirePlannedBackup(PlanStep.RestoreData step, List<BackupFiles.Shard> shards)
+            throws IOException {
         if (step.fingerprint().isPresent() && !step.fingerprint().get().equals(BackupFiles.fingerprint(shards))) {
             throw new RefusedException(PlanObstacle.BACKUP_REPLACED, step.folder());
         }

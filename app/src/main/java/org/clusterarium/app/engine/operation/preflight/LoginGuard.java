@@ -1,5 +1,7 @@
 package org.clusterarium.app.engine.operation.preflight;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -10,6 +12,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -29,6 +32,15 @@ record LoginGuard(ClusterGateway gateway, Plan plan, ClusterTopology now) {
         }
     }
 
+    /** The risks for new replicas. A survey cannot show them, because it does not include servers that have yet to join. */
+    List<Risk> risksOfNewReplicas() {
+        return plan.steps().stream()
+                .flatMap(step -> step instanceof PlanStep.Replicate replicate ? Stream.of(replicate) : Stream.empty())
+                .filter(step -> isForCopy(step) && isRefused(step.node(), step.master()))
+                .<Risk>map(step -> new Risk.FollowerLockedOut(step.node(), step.master()))
+                .toList();
+    }
+
     private void require(NodeId old, NodeId candidate, FailoverMode mode) {
         if (mode == FailoverMode.ORDERLY) {
             requireLogin(old, candidate);
@@ -44,9 +56,13 @@ record LoginGuard(ClusterGateway gateway, Plan plan, ClusterTopology now) {
     }
 
     private void requireLogin(NodeId replica, NodeId master) {
-        if (login(replica).isRefusedBy(login(master))) {
+        if (isRefused(replica, master)) {
             throw new RefusedException(PlanObstacle.LOCKED_OUT, replica, master);
         }
+    }
+
+    private boolean isRefused(NodeId replica, NodeId master) {
+        return login(replica).isRefusedBy(login(master));
     }
 
     private ReplicaLogin login(NodeId server) {
