@@ -14,16 +14,16 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SecretLabels;
 
 /**
- * Whether a server could log in to another one as its replica, and send PSYNC. A wrong {@code masterauth} shows only when the replica connects again.
- * Without PSYNC, a replica tries SYNC. It then acknowledges nothing, and may get no writes: findings/replica-without-psync-is-up-but-gets-no-writes.sh.
+ * Whether a server could log in to another one as its replica, and send PSYNC and REPLCONF. A wrong {@code masterauth} shows only when the replica connects again.
+ * Without one of these commands, a replica connects but acknowledges nothing. It may even get no writes: findings/replica-without-psync-is-up-but-gets-no-writes.sh.
  *
  * <p>A login is written {@code user#password}, with a {@linkplain SecretLabels label} for the password. The user is empty without {@code masteruser}.
  *
  * @param sent the login that the server sends to a master; empty if unknown
  * @param accepted the logins that it accepts, with spaces between them; empty if unknown
- * @param withoutPsync its users that are known to lack the right to PSYNC
+ * @param withoutRights its users that are known to lack the right to PSYNC or REPLCONF
  */
-public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set<String> withoutPsync) {
+public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set<String> withoutRights) {
     public static final ReplicaLogin UNKNOWN = of(Map.of());
 
     /** The commands to send to each server. All replies must come through one gateway, so that their password labels can be compared. */
@@ -35,15 +35,15 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set
 
     private static final String SENT = "login-sent";
     private static final String ACCEPTED = "logins-accepted";
-    private static final String WITHOUT_PSYNC = "users-without-psync";
+    private static final String WITHOUT_RIGHTS = "users-without-replica-rights";
     private static final String WITHOUT_PASSWORD = "#";
     static final String ANY = "*";
 
-    /** The names by which an ACL rule can mean PSYNC ({@code commands/psync.json}). */
-    private static final Pattern PSYNC_RULE = Pattern.compile("[+-](psync|@all|@admin|@slow|@dangerous)");
+    /** The ACL categories of PSYNC and REPLCONF ({@code commands/psync.json}, {@code commands/replconf.json}). */
+    private static final String CATEGORIES = "@all|@admin|@slow|@dangerous";
 
     public ReplicaLogin {
-        withoutPsync = Set.copyOf(withoutPsync);
+        withoutRights = Set.copyOf(withoutRights);
     }
 
     /** Reads the entries of {@link #settings} among the settings of a server. */
@@ -51,7 +51,7 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set
         return new ReplicaLogin(
                 Optional.ofNullable(settings.get(SENT)),
                 Optional.ofNullable(settings.get(ACCEPTED)),
-                WriteRights.names(settings, WITHOUT_PSYNC));
+                WriteRights.names(settings, WITHOUT_RIGHTS));
     }
 
     /**
@@ -88,18 +88,21 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set
                 rule -> logins.addAll(logins(List.of(rule.text().orElse("").split(" ")))));
         Map<String, String> settings = new HashMap<>(WriteRights.settings(rules));
         settings.put(ACCEPTED, String.join(" ", logins));
-        settings.put(WITHOUT_PSYNC, WriteRights.names(WriteRights.lines(rules).filter(ReplicaLogin::forbidsPsync)));
+        settings.put(
+                WITHOUT_RIGHTS,
+                WriteRights.names(
+                        WriteRights.lines(rules).filter(line -> forbids(line, "psync") || forbids(line, "replconf"))));
         return settings;
     }
 
-    /** Whether a line of ACL LIST takes PSYNC away, and no selector grants it. The last rule that means the command decides. */
-    private static boolean forbidsPsync(String line) {
+    /** Whether a line of ACL LIST takes one of these commands away, and no selector grants it. The last rule that means the command decides. */
+    private static boolean forbids(String line, String command) {
         List<String> deciding = WriteRights.selectors(line)
-                .flatMap(
-                        rules -> Stream.of(rules.split(" "))
-                                .filter(PSYNC_RULE.asMatchPredicate())
-                                .reduce((earlier, later) -> later)
-                                .stream())
+                .flatMap(rules -> Stream.of(rules.split(" "))
+                        .filter(Pattern.compile("[+-](" + command + "|" + CATEGORIES + ")")
+                                .asMatchPredicate())
+                        .reduce((earlier, later) -> later)
+                        .stream())
                 .toList();
         return !deciding.isEmpty() && deciding.stream().allMatch(rule -> rule.startsWith("-"));
     }
@@ -128,9 +131,9 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set
                 .toList();
     }
 
-    /** Whether that master would refuse this server's login, or its PSYNC; false if unknown. */
+    /** Whether that master would refuse this server's login, or its commands; false if unknown. */
     public boolean isRefusedBy(ReplicaLogin master) {
-        return sent.filter(login -> master.refuses(login) || master.withoutPsync.contains(userOf(login)))
+        return sent.filter(login -> master.refuses(login) || master.withoutRights.contains(userOf(login)))
                 .isPresent();
     }
 

@@ -42,7 +42,14 @@ public enum Remedy {
     /** Whether a step has failed because roles or keys have changed since the plan was made. No remedy helps another attempt then. */
     static boolean needsNewPlan(Reason reason) {
         return reason.all().anyMatch(one -> switch (one.what()) {
-            case ROLE_CHANGED, LIVES_AGAIN, EMPTIED_SINCE, LAST_COPY, MASTER_IS_EMPTY, IMPORT_WOKE, SLOT_TAKEN -> true;
+            case ROLE_CHANGED,
+                    REPLICA_GONE,
+                    LIVES_AGAIN,
+                    EMPTIED_SINCE,
+                    LAST_COPY,
+                    MASTER_IS_EMPTY,
+                    IMPORT_WOKE,
+                    SLOT_TAKEN -> true;
             default -> false;
         });
     }

@@ -186,7 +186,7 @@ public enum PlanObstacle {
     MASTER_HANGS(
             "Master {0} does not answer, so a failover would lose writes. Make a new plan when the other nodes have lost it. Outside a cluster, a new plan can also replace it without its help (--takeover)"),
     LOCKED_OUT(
-            "{0} cannot log in to {1}, or may not send PSYNC there. It cannot be a working replica of that server. Correct its masterauth, its masteruser or the ACL rules"),
+            "{0} cannot log in to {1}, or may not send PSYNC or REPLCONF there. It cannot be a working replica of that server. Correct its masterauth, its masteruser or the ACL rules"),
     NO_MEMBER_YET("Only members of the cluster can take slots. Try again in a minute: {0}"),
     NOT_WHOLE("The cluster has errors that must be fixed before slots can move. Errors on the page Findings: {0}"),
     NO_RIGHTS(
@@ -300,7 +300,8 @@ public enum PlanObstacle {
             "no replica took over within {1} s, and clients had to wait. The failover is cancelled, and {0} takes writes again"),
     SENTINEL_PASSWORD_UNQUOTED(
             "Sentinel {0} does not answer. The password has spaces, and most Sentinels write it into their file without quotation marks. Add them in the line sentinel auth-pass, then start it again"),
-    NOT_CAUGHT_UP("replica {0} does not catch up with its master. Clients of the master had to wait for it"),
+    NOT_CAUGHT_UP(
+            "replica {0} does not catch up with its master. Clients of the master had to wait for it. If its offset never changes in INFO of the master, let it connect again with the rights to PSYNC and REPLCONF"),
     STEPPED_DOWN("{0} has stepped down, so no server takes writes. REPLICAOF NO ONE makes it the master again"),
     SENTINEL_HANGS("Sentinel {0} does not answer. Restart it, or its failover can go on later and lose writes"),
     SENTINEL_REFUSES("Sentinel {0} refuses: {1}"),
@@ -390,8 +391,7 @@ public enum PlanObstacle {
     FOLLOWS_NOT("node {0} does not follow its new master"),
     STILL_COPIES("replica {0} is still copying the data of {1}"),
     NO_LINK(
-            "replica {0} has no link to {1} or does not catch up. If that lasts, its log says why: often masterauth is wrong, PSYNC is forbidden"
-                    + ", or the master is newer than it can read"),
+            "replica {0} has no link to {1} or does not catch up. If that lasts, its log says why: often masterauth is wrong, PSYNC is forbidden, or the master is newer than it can read"),
     NO_TAKEOVER("replica {0} does not take over: {1}"),
     OTHER_NAME("master {0} lists its replica {1} as {2}, but it is not there. Set replica-announce-ip on the replica"),
     MASTER_IS_EMPTY("{0} has no keys, so {1} would delete all its {2}. Let {0} follow {1} instead, or empty {1} first"),

@@ -166,11 +166,14 @@ final class MaintenanceRisks {
     private static Optional<Risk> pointOfNoReturn(Plan plan, ClusterPicture picture) {
         Set<NodeId> restarted = new TreeSet<>();
         String wanted = "";
+        // assume an upgrade only for single nodes or a named version: whole hosts also restart for other work
+        boolean isUpgrade = plan.steps().stream()
+                .noneMatch(step -> step instanceof PlanStep.VerifyRestart verified
+                        && verified.nodes().size() > 1
+                        && verified.version().isEmpty());
         for (PlanStep step : plan.steps()) {
             Optional<Risk> risk = Optional.empty();
-            // assume an upgrade only for one node or a named version: whole hosts also restart for other work
-            if (step instanceof PlanStep.VerifyRestart verified
-                    && (verified.nodes().size() == 1 || !verified.version().isEmpty())) {
+            if (isUpgrade && step instanceof PlanStep.VerifyRestart verified) {
                 restarted.addAll(verified.nodes());
                 wanted = verified.version();
             } else if (step instanceof PlanStep.Failover(var successor, var master, var mode)) {

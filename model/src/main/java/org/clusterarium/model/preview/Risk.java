@@ -368,7 +368,7 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record SuccessorLacksUsers(NodeId replica, NodeId master, String users) implements Risk {}
 
-    /** A future master would refuse the login or the PSYNC of a server. For a new replica, or the old master of a planned failover, the plan is refused. */
+    /** A future master would refuse the login of a server, or its PSYNC or REPLCONF. For a new replica, or the old master of a planned failover, the plan is refused. */
     @WireName("FollowerLockedOut")
     @Rated(Level.HIGH)
     record FollowerLockedOut(NodeId node, NodeId successor) implements Risk {}

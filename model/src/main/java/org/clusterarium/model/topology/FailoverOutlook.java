@@ -175,7 +175,7 @@ public record FailoverOutlook(
         PromotionCheck trial = reports.promotionCheck(choice.instance());
         if (reports.isWithoutData(choice)) {
             return Obstacle.NO_DATA;
-        } else if (!trial.denied().isEmpty()) {
+        } else if (trial.deniesPromotion()) {
             return Obstacle.NO_RIGHTS;
         }
         return trial.missing().isEmpty() ? Obstacle.NONE : Obstacle.RENAMED_COMMANDS;

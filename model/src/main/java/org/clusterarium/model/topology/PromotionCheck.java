@@ -15,9 +15,16 @@ public record PromotionCheck(String user, Set<String> denied, Set<String> missin
     /** Nothing was found that would hinder a Sentinel, or the server could not be asked. */
     public static final PromotionCheck FINE = new PromotionCheck("", Set.of(), Set.of(), false);
 
+    private static final Set<String> AROUND_SLAVEOF = Set.of("multi", "config|rewrite", "client|kill", "exec");
+
     public PromotionCheck {
         denied = Set.copyOf(denied);
         missing = Set.copyOf(missing);
+    }
+
+    /** Whether the denied rights keep the server from becoming the master. Without MULTI, it runs each command alone, so SLAVEOF does not fail with the others. */
+    boolean deniesPromotion() {
+        return denied.contains("multi") ? !AROUND_SLAVEOF.containsAll(denied) : !denied.isEmpty();
     }
 
     /** The denied rights as ACL SETUSER grants them, such as {@code +config|rewrite +slaveof}. */

@@ -64,6 +64,12 @@ final class SentinelStory {
                             .filter(master -> master.has(subject))
                             .forEach(master -> addPassedOver(sentinelEvent, master, master.replica(subject), steps));
                 case "-sdown" -> down.remove(List.of(sentinelEvent.sentinel(), subject.hostAndPort()));
+                // the Sentinel forgets the states of these servers, and publishes no -sdown for them
+                case "+switch-master", "+reset-master" ->
+                    masters(sentinelEvent).stream()
+                            .filter(master -> master.has(subject))
+                            .flatMap(master -> master.servers().stream())
+                            .forEach(server -> down.remove(List.of(sentinelEvent.sentinel(), server.hostAndPort())));
                 case "+sdown" -> {
                     boolean wasKnown = tooFewSentinels(sentinelEvent).isPresent();
                     down.add(List.of(sentinelEvent.sentinel(), subject.hostAndPort()));

@@ -55,15 +55,17 @@ class ReplicaSettingCheckTest {
         "+@all -sync,                        false",
         "+@all -psync,                       true",
         "+@all -@dangerous,                  true",
-        "+@all -@admin +psync,               false",
+        "+@all -@admin +psync,               true",
+        "+@all -replconf,                    true",
+        "+@all -@admin +psync +replconf,     false",
         "-@all +psync +replconf +ping,       false",
         "-@all +@read +@write,               true",
         "-@all +@slow,                       false",
-        "-@all (~* resetchannels -@all +psync), false",
+        "-@all (~* resetchannels -@all +psync +replconf), false",
         "+@all (~* resetchannels -@all +get), false",
         "-@all (~* resetchannels -@all +get), true"
     })
-    void theUserOfAReplicaNeedsTheRightToPsync(String rules, boolean isRefused) {
+    void theUserOfAReplicaNeedsPsyncAndReplconf(String rules, boolean isRefused) {
         Map<String, String> named =
                 login("", "", "", texts("user default on nopass -@all", "user sync on " + HASH + " " + rules));
         assertThat(isRefused(login("secret", "sync", "", DENIED), named)).isEqualTo(isRefused);

@@ -288,6 +288,23 @@ class PlanPreviewTest {
     }
 
     @Test
+    void aHostWithOneServerDoesNotMakeWorkOnHostsAnUpgradeWithALateWayBack() {
+        ClusterTopology topology = Clusters.fresh(3, 0, 1);
+        Map<NodeId, String> hosts = Map.of(id(0), "a", id(4), "a", id(1), "b", id(3), "b", id(2), "c", id(5), "d");
+        Map<NodeId, ServerState> facts =
+                hosts.keySet().stream().collect(Collectors.toMap(node -> node, node -> running("redis 7.0.15")));
+        ClusterPicture bare = new ClusterPicture(topology, hosts, Map.of(), SlotFigures.UNKNOWN);
+        ClusterPicture picture = new ClusterPicture(topology, hosts, facts, SlotFigures.UNKNOWN);
+
+        assertThat(PlanPreview.of(MaintenancePlanner.plan(bare, List.of(), true), picture, MoveRates.DEFAULT)
+                        .risks())
+                .noneMatch(Risk.RollbackEnds.class::isInstance);
+        assertThat(PlanPreview.of(MaintenancePlanner.nodeByNode(bare, List.of(), true), picture, MoveRates.DEFAULT)
+                        .risks())
+                .anyMatch(Risk.RollbackEnds.class::isInstance);
+    }
+
+    @Test
     void aSuccessorThatAMigrationHasLeftReadOnlyIsARisk() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         ServerState writable = withSettings(Map.of(ConfigurationCheck.USERS, "default"));

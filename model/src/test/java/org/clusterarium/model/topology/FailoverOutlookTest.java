@@ -93,6 +93,10 @@ class FailoverOutlookTest {
         assertThat(FailoverOutlook.of(reports.with(Map.of(successor, denied)), Sentinels.NAME)
                         .successors())
                 .containsExactly(Sentinels.server(3));
+        assertThat(with(reports, successor, new PromotionCheck("watcher", Set.of("multi"), Set.of(), false)))
+                .isEqualTo(Obstacle.NONE);
+        assertThat(with(reports, successor, new PromotionCheck("watcher", Set.of("multi", "slaveof"), Set.of(), false)))
+                .isEqualTo(Obstacle.NO_RIGHTS);
         assertThat(with(reports, successor, renamed)).isEqualTo(Obstacle.RENAMED_COMMANDS);
         assertThat(with(reports, successor, empty)).isEqualTo(Obstacle.NO_DATA);
         assertThat(with(reports, master, denied)).as("it is dead then").isEqualTo(Obstacle.NONE);

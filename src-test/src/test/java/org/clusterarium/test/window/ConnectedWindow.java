@@ -118,10 +118,18 @@ final class ConnectedWindow implements AutoCloseable {
                 () -> get(() ->
                         lookup(id).filter(control -> !control.isDisabled()).isPresent()),
                 this::evidence);
+        leaveLastClick(robot, id);
         // looked for each time, because the control may be replaced meanwhile
         robot.clickOn(
                 still(() -> lookup(id).map(found -> at(found, 0.5, 0.5)).orElseGet(ConnectedWindow::nowhere)),
                 MouseButton.PRIMARY);
+    }
+
+    /** The buttons of an operation take each other's places. Two quick clicks there would count as a double click, unless the pointer moves in between. */
+    static void leaveLastClick(FxRobot robot, String id) {
+        if (id.startsWith("operation-")) {
+            robot.moveBy(-20, 0);
+        }
     }
 
     void key(KeyCode... keys) {

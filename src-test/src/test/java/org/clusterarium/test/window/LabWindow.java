@@ -103,6 +103,7 @@ public final class LabWindow implements AutoCloseable {
 
     void click(String id) {
         Node node = node(id);
+        ConnectedWindow.leaveLastClick(robot, id);
         robot.clickOn(node, MouseButton.PRIMARY);
     }
 

@@ -67,14 +67,23 @@ class MessageWindowTest {
     private static void stepUntilWordsCoverANode(ConnectedWindow window, Deployment lab) {
         Await.until("the words of a message cover a node", 60, () -> {
             window.key(KeyCode.RIGHT);
-            Await.until("the step is shown", 20, () -> {
-                boolean stands = lab.clock().orElseThrow().speed() == 0;
-                window.settle();
-                return stands
-                        && window.get(() ->
-                                        window.window().moment().timeMicros().get())
-                                == lab.nowMicros();
-            });
+            Await.until(
+                    "the step is shown",
+                    20,
+                    () -> {
+                        boolean stands = lab.clock().orElseThrow().speed() == 0;
+                        window.settle();
+                        return stands
+                                && window.get(() -> window.window()
+                                                .moment()
+                                                .timeMicros()
+                                                .get())
+                                        == lab.nowMicros();
+                    },
+                    () -> "speed " + lab.clock().orElseThrow().speed() + " at " + lab.nowMicros() + ", shown "
+                            + window.get(
+                                    () -> window.window().moment().timeMicros().get() + ", live "
+                                            + window.window().moment().live().get()));
             return window.get(() -> placeAboveANode(window).isPresent());
         });
     }

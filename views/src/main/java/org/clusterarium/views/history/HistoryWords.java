@@ -145,6 +145,9 @@ public final class HistoryWords {
         if (silence(incident).isPresent()) {
             return text("headline.silent", when);
         }
+        if (incident.hadSplitBrain()) {
+            return text("headline.split", when);
+        }
         if (incident.longerSilenceMicros().isPresent()) {
             return text(
                     "headline.wasSilent",

@@ -18,7 +18,7 @@ import org.clusterarium.model.incident.Incident;
  */
 public record Review(
         Optional<Span> span, Chart chart, Chronicle chronicle, Optional<List<SlotSample>> slots, long nowMicros) {
-    /** Orders incidents by their worst state; among equals, the one that refused writes longest comes first. */
+    /** Orders incidents by their worst state; among equals, lost data comes first, and then the longest refusal of writes. */
     public static final Comparator<Incident> WORST_FIRST =
             Comparator.comparing(Incident::worst).thenComparingLong(incident -> -harm(incident));
 
@@ -55,7 +55,7 @@ public record Review(
     }
 
     private static long harm(Incident incident) {
-        return incident.isRefusing() || incident.hasLostKeys()
+        return incident.isRefusing() || incident.hasLostKeys() || incident.hadSplitBrain()
                 ? Long.MAX_VALUE
                 : incident.refusalMicros().orElse(0);
     }

@@ -9,6 +9,7 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -55,6 +56,7 @@ public final class OperationStrip extends VBox {
         Parts.style(this, PlanPreviewView.class, "Plan.css");
         Parts.style(this, OperationStrip.class, "Operation.css");
         setMinWidth(0);
+        addEventFilter(MouseEvent.MOUSE_PRESSED, new DoubleClickGuard());
         setAccessibleRole(AccessibleRole.TOOL_BAR);
         setAccessibleText(context.messages().get("strip.name"));
         StagedPlanViewModel plan = model.staged();

@@ -6,18 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import javafx.animation.Animation;
-import javafx.animation.PauseTransition;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.util.Duration;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.operation.FailoverBlock;
@@ -63,8 +59,6 @@ final class RunningView extends VBox {
     /** Identifies the buttons that are shown, so that they are rebuilt only after a change. */
     private String shownButtons = "";
 
-    private final PauseTransition doubleClickTime = new PauseTransition(Duration.millis(600));
-    private String shownOperation = "";
     private String shownLines = "";
     private int shownDone;
 
@@ -213,11 +207,6 @@ final class RunningView extends VBox {
             return;
         }
         shownButtons = contentKey;
-        String id = operation.progress().state().operation().id();
-        if (!id.equals(shownOperation)) {
-            shownOperation = id;
-            doubleClickTime.playFromStart();
-        }
         Button pause = context.button("running.pause", "mdi2p-pause", model::pause);
         Button resume = context.button("running.resume", "mdi2p-play", model::resume, "accent");
         Button retry = context.button("running.retry", "", model::resume);
@@ -237,18 +226,6 @@ final class RunningView extends VBox {
         }
         advised.getStyleClass().add("accent");
         pause.setDisable(operation.phase() == OperationPhase.PAUSING);
-        // it appears in the place of Apply, so it would get the second half of a double click
-        cancel.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
-            if (doubleClickTime.getStatus() == Animation.Status.RUNNING) {
-                press.consume();
-            }
-        });
-        // it appears in the place of Cancel, and would hide how far the operation got
-        close.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
-            if (press.getClickCount() > 1 && operation.phase() == OperationPhase.CANCELLED) {
-                press.consume();
-            }
-        });
         cancel.setDisable(operation.phase() == OperationPhase.CANCELLING);
         buttons.getChildren()
                 .setAll(

@@ -71,9 +71,11 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
         return !plan.movedSlots().minus(byServers).isEmpty();
     }
 
-    /** Whether its risks depend on how many keys and how much free memory the servers have. */
+    /** Whether its risks depend on how many keys and how much free memory the servers have, or on a login that the user may have corrected. */
     boolean dependsOnFigures() {
-        return !plan.moves().isEmpty() || plan.kind() == Plan.PlanKind.REPLICATE;
+        return !plan.moves().isEmpty()
+                || plan.kind() == Plan.PlanKind.REPLICATE
+                || plan.kind() == Plan.PlanKind.ADD_NODE;
     }
 
     /** How long it takes at a pace. */

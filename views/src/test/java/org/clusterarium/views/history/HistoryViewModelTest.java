@@ -8,9 +8,16 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.history.MemoryForecast;
 import org.clusterarium.model.history.Period;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleHistory;
@@ -36,6 +43,22 @@ class HistoryViewModelTest {
         viewModel.pulse(0);
         background.remove().run();
         return viewModel.review().get().orElseThrow();
+    }
+
+    @Test
+    void aSplitBrainIsWorseThanARefusalOfWrites() {
+        OptionalLong end = OptionalLong.of(30_000_000);
+        Incident refusal =
+                new Incident(0, end, HealthState.OUTAGE, List.of(new IncidentFact.WritesRefused(0, 1, end)), Map.of());
+        Incident split = new Incident(
+                0,
+                end,
+                HealthState.OUTAGE,
+                List.of(new IncidentFact.NewFinding(0, new ReplicationFinding.SplitMasters(List.of()), end)),
+                Map.of());
+
+        assertThat(Stream.of(refusal, split).min(Review.WORST_FIRST)).contains(split);
+        assertThat(words.headline(split, 0)).startsWith("two masters took writes");
     }
 
     @Test

@@ -330,6 +330,7 @@ class LiveTabTest extends LiveTabFixture {
         open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
         act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
         act(() -> window.operations().apply());
+        act(() -> view.lookup("#operation-cancel").fireEvent(mousePress(1)));
         act(() -> port.happens(new OperationEvent.Cancel()));
         Button close = (Button) view.lookup("#operation-close");
 

@@ -257,7 +257,8 @@ class OddClustersTest {
             Await.until("the check sees it", () -> {
                 commands.execute("cluster", "check", seed);
                 return commands.out()
-                        .contains("Replica " + replica.address().hostAndPort() + " answered 1 commands of its master");
+                        .contains("Replica " + replica.address().hostAndPort() + " of "
+                                + master.address().hostAndPort() + " has answered 1 replication commands");
             });
         }
     }

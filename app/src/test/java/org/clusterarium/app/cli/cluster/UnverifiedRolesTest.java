@@ -190,8 +190,30 @@ class UnverifiedRolesTest {
 
         assertThat(commands.execute("cluster", "failover", name(pair.server(0)), name(pair.server(1)), "--yes"))
                 .isEqualTo(1);
-        assertThat(commands.said()).contains("may not send PSYNC there");
+        assertThat(commands.said()).contains("may not send PSYNC or REPLCONF there");
         assertThat(pair.server(0).log()).doesNotContain("FAILOVER requested");
+    }
+
+    @Test
+    void aClusterFailoverStopsClientsOnlyTwiceForAReplicaThatHasConnectedWithoutPsync() {
+        TestDeployment cluster = keep(TestDeployment.cluster(1, 1));
+        RedisProcess master = cluster.server(0);
+        RedisProcess replica = cluster.server(1);
+        master.ask("SET", "key", "x".repeat(100_000));
+        master.ask("ACL", "SETUSER", "default", "-psync");
+        master.ask("CLIENT", "KILL", "TYPE", "replica");
+        Await.until(
+                "the replica has used SYNC",
+                30,
+                () -> replica.log().contains("Retrying with SYNC")
+                        && replica.ask("INFO").contains("master_link_status:up"));
+        master.ask("ACL", "SETUSER", "default", "+psync");
+
+        assertThat(commands.execute("cluster", "failover", name(master), name(replica), "--yes"))
+                .isEqualTo(1);
+        assertThat(commands.said()).contains("does not catch up with its master");
+        assertThat(master.log().lines().filter(line -> line.contains("Manual failover requested")))
+                .hasSize(2);
     }
 
     /** Also hides the rules, so that no check before the plan can know of the refusal. */

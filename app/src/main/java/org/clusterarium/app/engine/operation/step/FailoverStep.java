@@ -33,6 +33,9 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
     /** If the replica has not caught up within this time, the master's writes are unpaused. */
     private static final Duration CATCH_UP = Duration.ofSeconds(4);
 
+    /** Each attempt in which the replica does not catch up stops the master's clients for five seconds. */
+    private static final int MAX_LATE_ATTEMPTS = 2;
+
     @Override
     public void needs(RequiredRights rights) {
         rights.at(step.replica(), "cluster|failover", "cluster|bumpepoch").viewOfAll();
@@ -45,22 +48,35 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
     public void run(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
         Deadline lastAttempt = io.deadline(Duration.ZERO);
+        int lateAttempts = 0;
         for (List<ClusterTopology> views = views(io); !isPromotedInAll(views); views = views(io)) {
             boolean mayBegin = views.stream().allMatch(view -> isReady(view) && !isPromoted(view));
             if (mayBegin && lastAttempt.isOver() && !deadline.isOver()) {
+                if (lateAttempts == MAX_LATE_ATTEMPTS) {
+                    throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
+                }
                 lastAttempt = io.deadline(ATTEMPT);
-                attempt(io);
+                lateAttempts += attempt(io) ? 0 : 1;
             } else {
-                deadline.retry(Reason.of(PlanObstacle.NOT_PROMOTED, step.replica()));
+                deadline.retry(whyWaiting(views));
             }
         }
+    }
+
+    /** The cluster can move a replica to another master at any time, above all during the failovers of a maintenance. */
+    private Reason whyWaiting(List<ClusterTopology> views) {
+        return !views.isEmpty() && views.stream().noneMatch(view -> isReady(view) || isPromoted(view))
+                ? Reason.of(PlanObstacle.REPLICA_GONE, step.replica(), step.master())
+                : Reason.of(PlanObstacle.NOT_PROMOTED, step.replica());
     }
 
     /**
      * Sends BUMPEPOCH and FAILOVER. Redis reuses the votes of an earlier election if a replica takes over twice within a few node timeouts.
      * Without a new epoch the other nodes revert that, and acknowledged writes are lost: findings/failover-back-and-forth-loses-writes.sh.
+     *
+     * @return false if the replica has not caught up while the master's clients waited
      */
-    private void attempt(StepIo io) {
+    private boolean attempt(StepIo io) {
         if (isOrderly()) {
             leaveOffsetZero(io);
         }
@@ -69,9 +85,9 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
         if (!reply.isOk()) {
             throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.fromReply(reply));
         }
-        if (isOrderly() && !io.waitUntil(VOTE_TIMEOUT, () -> views(io).stream().anyMatch(this::isPromoted))) {
-            takeOverInPause(io);
-        }
+        return !isOrderly()
+                || io.waitUntil(VOTE_TIMEOUT, () -> views(io).stream().anyMatch(this::isPromoted))
+                || takeOverInPause(io);
     }
 
     /**
@@ -85,8 +101,12 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                 .ifPresent(any -> io.ask(step.master(), NodeCommand.of("WAIT", Integer.MAX_VALUE, 1)));
     }
 
-    /** Takes over without votes. The master's writes stay paused until all nodes know the new master, because they would otherwise be lost. */
-    private void takeOverInPause(StepIo io) {
+    /**
+     * Takes over without votes. The master's writes stay paused until all nodes know the new master, because they would otherwise be lost.
+     *
+     * @return false if the replica has not caught up in the pause
+     */
+    private boolean takeOverInPause(StepIo io) {
         try (WritePause pause = new WritePause(io, step.master(), PAUSE)) {
             Optional<NodeInfo> master = pause.begin() ? io.info(step.master()) : Optional.empty();
             boolean isInSync = master.isPresent()
@@ -97,6 +117,7 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                     && io.ask(step.replica(), failover(FailoverMode.TAKEOVER)).isOk()) {
                 io.waitUntil(pause.remaining(), () -> isPromotedInAll(views(io)));
             }
+            return isInSync || master.isEmpty();
         }
     }
 
