@@ -22,6 +22,9 @@ public final class SplitBrain {
 
     private static final long HANDOVER_MICROS = 1_000_000;
 
+    /** The answers of one poll can be this far apart. A poll can thus show two masters that never existed together. */
+    private static final long ROUND_MICROS = 100_000;
+
     private SplitBrain() {}
 
     /** Whether one of these masters was seen to take the place of another of them, both answer in the snapshot, and no Sentinel watches them. */
@@ -58,7 +61,8 @@ public final class SplitBrain {
                         .toList();
         if (event instanceof TraceEvent.Promoted
                 && polls.stream()
-                        .filter(poll -> poll.timeMicros() - event.timeMicros() <= HANDOVER_MICROS)
+                        .filter(poll -> poll.timeMicros() - event.timeMicros()
+                                <= (poll.sentinels().isEmpty() ? ROUND_MICROS : HANDOVER_MICROS))
                         .anyMatch(poll -> hasHandedOver(former, poll))) {
             return Optional.empty();
         }
@@ -120,7 +124,7 @@ public final class SplitBrain {
 
     /** Sentinels wait eight seconds before they demote an old master. A planned failover does it at once, and pauses its writes meanwhile, which INFO may not tell. */
     private static boolean hasHandedOver(NodeId former, DeploymentSnapshot poll) {
-        return !poll.sentinels().isEmpty()
+        return (!poll.sentinels().isEmpty() || isUnwatched(poll))
                 && poll.answers(former)
                 && poll.topology().node(former).filter(ClusterNode::isReplica).isPresent();
     }

@@ -179,7 +179,9 @@ public final class StoryFormatter {
         if (lost.isEmpty()) {
             return messages.get("lost.unknown");
         }
-        return lost.get() == 0 ? messages.get("lost.none") : messages.get("lost", quantities.count(lost.get()));
+        return lost.get() == 0
+                ? messages.get("lost.none")
+                : messages.get("lost", quantities.count(lost.get()), lost.get());
     }
 
     String noNodeFailed() {

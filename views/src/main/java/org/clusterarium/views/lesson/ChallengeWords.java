@@ -82,6 +82,6 @@ public final class ChallengeWords {
         }
         return writes.getAsLong() == 0
                 ? texts.get("lost.none")
-                : texts.get("lost", new Quantities(texts.locale()).count(writes.getAsLong()));
+                : texts.get("lost", new Quantities(texts.locale()).count(writes.getAsLong()), writes.getAsLong());
     }
 }

@@ -42,8 +42,8 @@ public final class ExperimentWords {
             sentences.add(texts.get("refused", quantities.count(result.refused())));
         }
         result.lost()
-                .ifPresent(lost ->
-                        sentences.add(lost == 0 ? texts.get("lost.none") : texts.get("lost", quantities.count(lost))));
+                .ifPresent(lost -> sentences.add(
+                        lost == 0 ? texts.get("lost.none") : texts.get("lost", quantities.count(lost), lost)));
         return sentences;
     }
 

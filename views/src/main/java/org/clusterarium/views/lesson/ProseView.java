@@ -1,7 +1,9 @@
 package org.clusterarium.views.lesson;
 
+import java.text.BreakIterator;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Locale;
 import java.util.Map;
 import java.util.WeakHashMap;
 import javafx.beans.binding.Bindings;
@@ -50,7 +52,7 @@ final class ProseView extends VBox {
                 command.setMaxWidth(Double.MAX_VALUE);
                 getChildren().add(command);
             }
-            case TableBlock table -> getChildren().add(table(table));
+            case TableBlock table -> getChildren().add(new ShrinkToFit(table(table)));
             default -> getChildren().add(flow(node));
         }
     }
@@ -80,7 +82,8 @@ final class ProseView extends VBox {
             for (Node row = part.getFirstChild(); row != null; row = row.getNext()) {
                 int column = 0;
                 for (Node cell = row.getFirstChild(); cell != null; cell = cell.getNext()) {
-                    TextFlow text = flow(cell);
+                    TextFlow text = new Cell();
+                    cell.accept(new Styling(text));
                     text.getStyleClass().add(part instanceof TableHead ? "lesson-table-head" : "lesson-table-cell");
                     grid.add(text, column++, line);
                 }
@@ -94,6 +97,31 @@ final class ProseView extends VBox {
         TextFlow flow = new TextFlow();
         node.accept(new Styling(flow));
         return flow;
+    }
+
+    /** A cell of a table that is at least as wide as its widest word. A grid takes the same width from all columns, and would leave a short one only one letter. */
+    private static final class Cell extends TextFlow {
+        @Override
+        protected double computeMinWidth(double height) {
+            double widest = getChildren().stream()
+                    .mapToDouble(part -> part instanceof Text text ? widestWord(text) : part.minWidth(-1))
+                    .max()
+                    .orElse(0);
+            return snappedLeftInset() + Math.ceil(widest) + 1 + snappedRightInset();
+        }
+
+        private static double widestWord(Text text) {
+            BreakIterator breaks = BreakIterator.getLineInstance(Locale.ROOT);
+            breaks.setText(text.getText());
+            Text word = new Text();
+            word.setFont(text.getFont());
+            double widest = 0;
+            for (int from = 0, to = breaks.next(); to != BreakIterator.DONE; from = to, to = breaks.next()) {
+                word.setText(text.getText().substring(from, to));
+                widest = Math.max(widest, word.getLayoutBounds().getWidth());
+            }
+            return widest;
+        }
     }
 
     /** Adds each piece of text with the styles of its enclosing elements. */
@@ -110,6 +138,20 @@ final class ProseView extends VBox {
             text.getStyleClass().add(TEXT);
             text.getStyleClass().addAll(styles);
             flow.getChildren().add(text);
+        }
+
+        private void add(FormulaNode formula) {
+            FormulaView view = new FormulaView(formula.formula(), formula.tex());
+            view.getStyleClass().add(TEXT);
+            if (flow instanceof Cell) {
+                // the whole table shrinks
+                flow.getChildren().add(view);
+                return;
+            }
+            ShrinkToFit fitted = new ShrinkToFit(view);
+            (formula.isAlone() ? fitted.prefWidthProperty() : fitted.maxWidthProperty()).bind(flow.widthProperty());
+            flow.setMinWidth(0);
+            flow.getChildren().add(fitted);
         }
 
         private void within(String style, Node node) {
@@ -142,13 +184,7 @@ final class ProseView extends VBox {
         @Override
         public void visit(CustomNode node) {
             if (node instanceof FormulaNode formula) {
-                FormulaView view = new FormulaView(formula.formula(), formula.tex());
-                view.getStyleClass().add(TEXT);
-                if (formula.isAlone()) {
-                    view.prefWidthProperty().bind(flow.widthProperty());
-                    flow.setMinWidth(0);
-                }
-                flow.getChildren().add(view);
+                add(formula);
             } else {
                 visitChildren(node);
             }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.Node;
 import javafx.scene.layout.GridPane;
 import javafx.stage.Stage;
 import javax.imageio.ImageIO;
@@ -17,6 +18,8 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProseViewTest {
     @Test
@@ -29,6 +32,8 @@ class ProseViewTest {
                 A replica needs $\\lfloor \\frac{n}{2} \\rfloor + 1$ votes. There are $2^{14}$ slots, and $t_{\\text{fail}} \\le 1.5 \\cdot T$ holds.
 
                 $$\\text{CRC16}(k) \\bmod 16384 + \\sqrt{x_i^2 + \\frac{1}{a+b}}$$
+
+                $$t_{failover} \\approx t_{timeout} + 500 + \\text{random}(500) + 1000 \\cdot rank + 12345678$$
 
                 ![wide](wide.png)
                 """, name -> png.toByteArray());
@@ -45,11 +50,31 @@ class ProseViewTest {
 
             assertThat(view.lookup(".image-view").getLayoutBounds().getWidth()).isBetween(300.0, 400.0);
             assertThat(view.lookupAll(".formula"))
-                    .hasSize(4)
+                    .hasSize(5)
                     .allMatch(formula ->
                             formula.localToScene(formula.getLayoutBounds()).getMaxX() < 400);
             FxStage.onFx(stage::close);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aTableBreaksNoWordAndStaysInside(int longColumns) {
+        Lesson lesson = LessonReader.read("# T\n\n## P\n\n| Mode |" + " Failover |".repeat(longColumns) + "\n|---|"
+                + "---|".repeat(longColumns) + "\n| Sentinel |"
+                + " The Sentinels elect a leader, which promotes a replica that has the newest data |"
+                        .repeat(longColumns));
+        Lesson.Prose table = (Lesson.Prose) lesson.pages().getFirst().blocks().getFirst();
+        ProseView view = FxStage.onFx(() -> new ProseView(table.markdown()));
+        Stage stage = FxStage.show(view, Theme.LIGHT, 240, 400);
+        FxStage.settle(stage, () -> {});
+
+        Node grid = view.lookup(".lesson-table");
+        Node word = view.lookup(".lesson-table-cell .lesson-text");
+        assertThat(word.getLayoutBounds().getHeight())
+                .isLessThan(word.getLayoutBounds().getWidth() / 2);
+        assertThat(grid.localToScene(grid.getLayoutBounds()).getMaxX()).isLessThan(241);
+        FxStage.onFx(stage::close);
     }
 
     @Test
@@ -57,8 +82,7 @@ class ProseViewTest {
         Lesson lesson = LessonReader.read("# T\n\n## P\n\n| setting | value |\n|---|---|\n| quorum | **2** |\n");
         Lesson.Prose table = (Lesson.Prose) lesson.pages().getFirst().blocks().getFirst();
 
-        GridPane grid = FxStage.onFx(
-                () -> (GridPane) new ProseView(table.markdown()).getChildren().getFirst());
+        GridPane grid = FxStage.onFx(() -> (GridPane) new ProseView(table.markdown()).lookup(".lesson-table"));
 
         assertThat(grid.getRowCount()).isEqualTo(2);
         assertThat(grid.getColumnCount()).isEqualTo(2);
