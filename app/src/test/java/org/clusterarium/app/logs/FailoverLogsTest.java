@@ -90,6 +90,12 @@ class FailoverLogsTest {
                 .recording();
         List<String> differences = seen.compare(read.events());
         System.out.println(version + ": recorded so many milliseconds after the logs: " + seen.delaysMillis());
+        if (!differences.isEmpty()) {
+            // the folder is deleted after the test, and such a difference is rare
+            for (int i = 0; i < 6; i++) {
+                System.out.println(Files.readString(logs.resolve(i + ".log")));
+            }
+        }
         assertThat(seen.delaysMillis()).as("events in both").isNotEmpty();
         return differences;
     }
