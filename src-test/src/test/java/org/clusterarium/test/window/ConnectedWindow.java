@@ -128,7 +128,7 @@ final class ConnectedWindow implements AutoCloseable {
     /** The buttons of an operation take each other's places. Two quick clicks there would count as a double click, unless the pointer moves in between. */
     static void leaveLastClick(FxRobot robot, String id) {
         if (id.startsWith("operation-")) {
-            robot.moveBy(-20, 0);
+            robot.moveBy(-25, 0);
         }
     }
 

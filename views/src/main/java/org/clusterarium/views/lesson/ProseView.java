@@ -101,6 +101,9 @@ final class ProseView extends VBox {
 
     /** A cell of a table that is at least as wide as its widest word. A grid takes the same width from all columns, and would leave a short one only one letter. */
     private static final class Cell extends TextFlow {
+        /** Chinese text can break after each character, so its words tell nothing. */
+        private static final int MIN_CHARACTERS = 4;
+
         @Override
         protected double computeMinWidth(double height) {
             double widest = getChildren().stream()
@@ -115,7 +118,9 @@ final class ProseView extends VBox {
             breaks.setText(text.getText());
             Text word = new Text();
             word.setFont(text.getFont());
-            double widest = 0;
+            word.setText(text.getText()
+                    .substring(0, Math.min(MIN_CHARACTERS, text.getText().length())));
+            double widest = word.getLayoutBounds().getWidth();
             for (int from = 0, to = breaks.next(); to != BreakIterator.DONE; from = to, to = breaks.next()) {
                 word.setText(text.getText().substring(from, to));
                 widest = Math.max(widest, word.getLayoutBounds().getWidth());

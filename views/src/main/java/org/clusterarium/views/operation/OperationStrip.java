@@ -56,7 +56,7 @@ public final class OperationStrip extends VBox {
         Parts.style(this, PlanPreviewView.class, "Plan.css");
         Parts.style(this, OperationStrip.class, "Operation.css");
         setMinWidth(0);
-        addEventFilter(MouseEvent.MOUSE_PRESSED, new DoubleClickGuard());
+        addEventFilter(MouseEvent.ANY, new DoubleClickGuard());
         setAccessibleRole(AccessibleRole.TOOL_BAR);
         setAccessibleText(context.messages().get("strip.name"));
         StagedPlanViewModel plan = model.staged();

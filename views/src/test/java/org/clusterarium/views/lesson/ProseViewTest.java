@@ -19,7 +19,7 @@ import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProseViewTest {
     @Test
@@ -58,10 +58,10 @@ class ProseViewTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 4})
-    void aTableBreaksNoWordAndStaysInside(int longColumns) {
-        Lesson lesson = LessonReader.read("# T\n\n## P\n\n| Mode |" + " Failover |".repeat(longColumns) + "\n|---|"
-                + "---|".repeat(longColumns) + "\n| Sentinel |"
+    @CsvSource({"Sentinel, 1", "Sentinel, 4", "哨兵模式, 1"})
+    void aTableBreaksNoWordAndStaysInside(String shortCell, int longColumns) {
+        Lesson lesson = LessonReader.read("# T\n\n## P\n\n| M |" + " Failover |".repeat(longColumns) + "\n|---|"
+                + "---|".repeat(longColumns) + "\n| " + shortCell + " |"
                 + " The Sentinels elect a leader, which promotes a replica that has the newest data |"
                         .repeat(longColumns));
         Lesson.Prose table = (Lesson.Prose) lesson.pages().getFirst().blocks().getFirst();

@@ -330,25 +330,30 @@ class LiveTabTest extends LiveTabFixture {
         open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
         act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
         act(() -> window.operations().apply());
-        act(() -> view.lookup("#operation-cancel").fireEvent(mousePress(1)));
-        act(() -> port.happens(new OperationEvent.Cancel()));
-        Button close = (Button) view.lookup("#operation-close");
+        // all in one task of the window's thread, so that no time passes for animations
+        act(() -> {
+            view.lookup("#operation-cancel").fireEvent(mousePress(100));
+            port.happens(new OperationEvent.Cancel());
+            view.renderFrame(0);
+            view.applyCss();
+            Button close = (Button) view.lookup("#operation-close");
 
-        act(() -> close.fireEvent(mousePress(2)));
-        assertThat(close.isArmed()).isFalse();
-        act(() -> close.fireEvent(mousePress(1)));
-        assertThat(close.isArmed()).isTrue();
+            close.fireEvent(mousePress(107));
+            assertThat(close.isArmed()).isFalse();
+            close.fireEvent(mousePress(130));
+            assertThat(close.isArmed()).isTrue();
+        });
     }
 
-    private static MouseEvent mousePress(int clicks) {
+    private static MouseEvent mousePress(double x) {
         return new MouseEvent(
                 MouseEvent.MOUSE_PRESSED,
                 0,
                 0,
-                0,
+                x,
                 0,
                 MouseButton.PRIMARY,
-                clicks,
+                1,
                 false,
                 false,
                 false,
