@@ -46,7 +46,7 @@ public record WriteRights(Set<String> writers, Map<String, Set<String>> keys) {
     }
 
     /** The lines of a reply to ACL LIST that describe a user. */
-    static Stream<String> lines(List<NodeReply> users) {
+    public static Stream<String> lines(List<NodeReply> users) {
         return users.stream().flatMap(user -> user.text().stream()).filter(line -> line.startsWith("user "));
     }
 

@@ -22,7 +22,7 @@ public final class SplitBrain {
 
     private static final long HANDOVER_MICROS = 1_000_000;
 
-    /** The answers of one poll can be this far apart. A poll can thus show two masters that never existed together. */
+    /** A chosen margin. The answers of one poll come at different moments, so it can show two masters that never existed together. */
     private static final long ROUND_MICROS = 100_000;
 
     private SplitBrain() {}

@@ -87,10 +87,9 @@ public final class AclProbes {
 
     /** The users in a reply to ACL LIST that are off, have no way to log in, or may run no command. A new user begins like that. */
     static Set<String> unusableUsers(NodeReply rules) {
-        return rules.items().stream()
-                .flatMap(line -> line.text().stream())
-                .filter(line -> line.startsWith("user ")
-                        && !(line.matches(ENABLED) && line.matches(".* (nopass|#).*") && line.matches(".*[ (]\\+.*")))
+        return WriteRights.lines(rules.items())
+                .filter(line ->
+                        !(line.matches(ENABLED) && line.matches(".* (nopass|#).*") && line.matches(".*[ (]\\+.*")))
                 .map(line -> line.split(" ", 3)[1])
                 .collect(Collectors.toSet());
     }
@@ -100,9 +99,7 @@ public final class AclProbes {
      * commands again, or all of them.
      */
     static boolean areRightsRestored(NodeReply rules) {
-        Map<String, String> users = rules.items().stream()
-                .flatMap(line -> line.text().stream())
-                .filter(line -> line.startsWith("user "))
+        Map<String, String> users = WriteRights.lines(rules.items())
                 .collect(Collectors.toMap(line -> line.split(" ", 3)[1], line -> line, (first, second) -> first));
         return !users.isEmpty()
                 && users.entrySet().stream()
@@ -123,9 +120,7 @@ public final class AclProbes {
     public UserLogins logins() {
         NodeReply rules = ask(NodeCommand.of("ACL", "LIST"));
         Set<String> unusable = unusableUsers(rules);
-        String users = rules.items().stream()
-                .flatMap(line -> line.text().stream())
-                .filter(line -> line.startsWith("user "))
+        String users = WriteRights.lines(rules.items())
                 .map(line -> line.split(" ", 3)[1])
                 .filter(user -> !unusable.contains(user) && !MigrationUsers.contains(user))
                 .collect(Collectors.joining(" "));
