@@ -1,17 +1,16 @@
 package org.clusterarium.model.check;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SecretLabels;
+import org.clusterarium.model.parse.AclEntry;
 
 /**
  * Whether a server could log in to another one as its replica, and send PSYNC and REPLCONF. A wrong {@code masterauth} shows only when the replica connects again.
@@ -40,7 +39,7 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set
     static final String ANY = "*";
 
     /** The ACL categories of PSYNC and REPLCONF ({@code commands/psync.json}, {@code commands/replconf.json}). */
-    private static final String CATEGORIES = "@all|@admin|@slow|@dangerous";
+    private static final List<String> CATEGORIES = List.of("@all", "@admin", "@slow", "@dangerous");
 
     public ReplicaLogin {
         withoutRights = Set.copyOf(withoutRights);
@@ -68,9 +67,9 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set
         label(replies.get(0))
                 .ifPresent(password ->
                         settings.put(SENT, password.isEmpty() ? WITHOUT_PASSWORD : user.orElse("") + "#" + password));
-        List<NodeReply> rules = replies.get(3).items();
-        if (!rules.isEmpty()) {
-            settings.putAll(ofUsers(rules));
+        List<AclEntry> users = AclEntry.allOf(replies.get(3));
+        if (!users.isEmpty()) {
+            settings.putAll(ofUsers(users));
         } else if (user.isEmpty()) {
             // before 6.0 there are no users, and no masteruser
             label(replies.get(2)).ifPresent(password -> settings.put(ACCEPTED, "#" + password));
@@ -81,30 +80,27 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set
         return settings;
     }
 
-    /** The logins that a server accepts, and the rights of its users, as settings entries. {@code rules} are the lines of ACL LIST. */
-    public static Map<String, String> ofUsers(List<NodeReply> rules) {
-        List<String> logins = new ArrayList<>();
-        rules.forEach(
-                rule -> logins.addAll(logins(List.of(rule.text().orElse("").split(" ")))));
-        Map<String, String> settings = new HashMap<>(WriteRights.settings(rules));
-        settings.put(ACCEPTED, String.join(" ", logins));
+    /** The logins that a server accepts, and the rights of its users, as settings entries. */
+    public static Map<String, String> ofUsers(List<AclEntry> users) {
+        Map<String, String> settings = new HashMap<>(WriteRights.settings(users));
         settings.put(
-                WITHOUT_RIGHTS,
-                WriteRights.names(
-                        WriteRights.lines(rules).filter(line -> forbids(line, "psync") || forbids(line, "replconf"))));
+                ACCEPTED,
+                users.stream()
+                        .filter(AclEntry::isEnabled)
+                        .flatMap(ReplicaLogin::logins)
+                        .collect(Collectors.joining(" ")));
+        settings.put(WITHOUT_RIGHTS, WriteRights.names(users, user -> lacks(user, "psync") || lacks(user, "replconf")));
         return settings;
     }
 
-    /** Whether a line of ACL LIST takes one of these commands away, and no selector grants it. The last rule that means the command decides. */
-    private static boolean forbids(String line, String command) {
-        List<String> deciding = WriteRights.selectors(line)
-                .flatMap(rules -> Stream.of(rules.split(" "))
-                        .filter(Pattern.compile("[+-](" + command + "|" + CATEGORIES + ")")
-                                .asMatchPredicate())
-                        .reduce((earlier, later) -> later)
-                        .stream())
+    /** Whether a rule takes one of these commands away from a user, and no selector grants it. */
+    private static boolean lacks(AclEntry user, String command) {
+        Set<String> names =
+                Stream.concat(CATEGORIES.stream(), Stream.of(command)).collect(Collectors.toSet());
+        List<Boolean> verdicts = user.selectors().stream()
+                .flatMap(rules -> rules.permits(names).stream())
                 .toList();
-        return !deciding.isEmpty() && deciding.stream().allMatch(rule -> rule.startsWith("-"));
+        return !verdicts.isEmpty() && !verdicts.contains(true);
     }
 
     private static Optional<String> value(NodeReply pair) {
@@ -115,20 +111,22 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set
         return value(pair).filter(text -> text.isEmpty() || SecretLabels.isLabel(text));
     }
 
-    /** The logins that a line of ACL LIST accepts. A default user without a password refuses AUTH with one argument. */
-    private static List<String> logins(List<String> rule) {
-        if (!rule.contains("on") || rule.size() < 2) {
-            return List.of();
+    /** The logins that an enabled user accepts. A default user without a password refuses AUTH with one argument. */
+    private static Stream<String> logins(AclEntry user) {
+        boolean isDefault = user.name().equals("default");
+        String named = user.name() + "#";
+        if (user.needsNoPassword()) {
+            return isDefault ? Stream.of(WITHOUT_PASSWORD, named + ANY) : Stream.of(named + ANY);
         }
-        String user = rule.get(1);
-        boolean isDefault = user.equals("default");
-        if (rule.contains("nopass")) {
-            return isDefault ? List.of(WITHOUT_PASSWORD, user + "#" + ANY) : List.of(user + "#" + ANY);
-        }
-        return rule.stream()
-                .filter(word -> word.startsWith("#") && SecretLabels.isLabel(word.substring(1)))
-                .flatMap(password -> isDefault ? Stream.of(password, user + password) : Stream.of(user + password))
-                .toList();
+        return user.passwords().stream()
+                .filter(SecretLabels::isLabel)
+                .flatMap(label -> isDefault ? Stream.of("#" + label, named + label) : Stream.of(named + label));
+    }
+
+    /** Whether both servers have told enough for {@link #isRefusedBy}, so that false means that the login works. */
+    public boolean isComparableWith(ReplicaLogin master) {
+        return sent.isPresent()
+                && master.accepted.filter(logins -> !logins.equals(ANY)).isPresent();
     }
 
     /** Whether that master would refuse this server's login, or its commands; false if unknown. */

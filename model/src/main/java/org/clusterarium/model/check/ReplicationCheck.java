@@ -68,6 +68,9 @@ public final class ReplicationCheck {
                     // no failover mends a chain whose middle is lost
                     findings.add(new ReplicationFinding.ReplicaLinkDown(replica.id(), master));
                 }
+            } else if (masterOrUnknown.lacksAckOf(replica.address())
+                    && !own.platform().isOtherProduct()) {
+                findings.add(new ReplicationFinding.ReplicaSendsNoAck(replica.id(), master));
             } else if (masterState != null
                     && masterState.replicationOffset() - own.replicationOffset() > NodeStatus.NORMAL_LAG_BYTES) {
                 findings.add(new ReplicationFinding.ReplicaLags(

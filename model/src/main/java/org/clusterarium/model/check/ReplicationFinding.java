@@ -50,6 +50,11 @@ public sealed interface ReplicationFinding extends Finding {
     @WireName("ReplicaRefusesWrites")
     record ReplicaRefusesWrites(NodeId replica, NodeId master, long errors) implements ReplicationFinding {}
 
+    /** The link of the replica is up, but it acknowledges nothing, as after a refused PSYNC: findings/replica-without-psync-is-up-but-gets-no-writes.sh. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaSendsNoAck")
+    record ReplicaSendsNoAck(NodeId replica, NodeId master) implements ReplicationFinding {}
+
     /** The replica is this many bytes behind its master. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.WAIT)
     @WireName("ReplicaLags")

@@ -233,6 +233,12 @@ public record ServerState(
         return info.map(NodeInfo::histories).orElse(Set.of());
     }
 
+    /** Whether this master has got no acknowledgement from one of its replicas since their sync. It may list them under other addresses, so it also counts if none has sent one. */
+    public boolean lacksAckOf(NodeAddress replica) {
+        List<NodeAddress> withoutAck = syncStatistics().withoutAck();
+        return withoutAck.contains(replica.withoutBus()) || !withoutAck.isEmpty() && withoutAck.containsAll(replicas());
+    }
+
     public Platform platform() {
         return info.map(NodeInfo::platform).orElse(Platform.UNKNOWN);
     }

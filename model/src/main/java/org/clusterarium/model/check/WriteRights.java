@@ -3,13 +3,14 @@ package org.clusterarium.model.check;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.AclEntry;
+import org.clusterarium.model.parse.AclRules;
 
 /**
  * Which users of one server can write, as far as ACL LIST shows it beyond doubt. Versions spell the same rights differently, so their rules cannot be compared.
@@ -21,33 +22,23 @@ import org.clusterarium.model.deployment.NodeReply;
 public record WriteRights(Set<String> writers, Map<String, Set<String>> keys) {
     public static final WriteRights UNKNOWN = new WriteRights(Set.of(), Map.of());
 
-    /** Matches rules that name keys which the user may write. */
-    public static final Pattern WRITABLE_KEYS = Pattern.compile("(^| )(%R?WR?)?~");
-
     private static final String WRITERS = "acl-writers";
     /** One line for each user: its name and its patterns. None of them can contain a space. */
     private static final String KEYS = "acl-keys";
 
     private static final Pattern GLOB = Pattern.compile("[*?\\[\\\\]");
-    private static final Set<String> ALL_WRITES = Set.of("+@all", "+@write", "-@all", "-@write");
-    private static final Pattern OTHER_CATEGORY = Pattern.compile(" \\+@(?!(read|connection|pubsub|transaction)( |$))");
+    private static final Set<String> ALL_WRITES = Set.of("@all", "@write");
 
     public WriteRights {
         writers = Set.copyOf(writers);
         keys = Map.copyOf(keys);
     }
 
-    /** Converts a reply to ACL LIST into settings entries. */
-    static Map<String, String> settings(List<NodeReply> users) {
-        List<String> lines = lines(users).toList();
+    /** Converts the users of a server into settings entries. */
+    static Map<String, String> settings(List<AclEntry> users) {
         return Map.of(
-                WRITERS, names(lines.stream().filter(line -> selectors(line).anyMatch(WriteRights::permitWrites))),
-                KEYS, lines.stream().map(WriteRights::nameAndPatterns).collect(Collectors.joining("\n")));
-    }
-
-    /** The lines of a reply to ACL LIST that describe a user. */
-    public static Stream<String> lines(List<NodeReply> users) {
-        return users.stream().flatMap(user -> user.text().stream()).filter(line -> line.startsWith("user "));
+                WRITERS, names(users, user -> user.selectors().stream().anyMatch(WriteRights::permitWrites)),
+                KEYS, users.stream().map(WriteRights::nameAndPatterns).collect(Collectors.joining("\n")));
     }
 
     /** Reads the entries of {@link #settings}. */
@@ -80,45 +71,25 @@ public record WriteRights(Set<String> writers, Map<String, Set<String>> keys) {
         return wildcard.find() ? other.startsWith(pattern.substring(0, wildcard.start())) : other.equals(pattern);
     }
 
-    private static String nameAndPatterns(String line) {
-        Stream<String> patterns = selectors(line)
+    private static String nameAndPatterns(AclEntry user) {
+        Stream<String> patterns = user.selectors().stream()
                 .filter(rules -> !forbidWrites(rules))
-                .flatMap(rules -> Stream.of(rules.split(" ")))
-                .filter(WRITABLE_KEYS.asPredicate())
-                .map(rule -> rule.substring(rule.indexOf('~') + 1));
-        return Stream.concat(Stream.of(name(line)), patterns).collect(Collectors.joining(" "));
+                .flatMap(rules -> rules.writableKeys().stream());
+        return Stream.concat(Stream.of(user.name()), patterns).collect(Collectors.joining(" "));
     }
 
-    private static String name(String line) {
-        return line.split(" ", 3)[1];
+    private static boolean permitWrites(AclRules rules) {
+        return !rules.writableKeys().isEmpty() && rules.permits(ALL_WRITES).orElse(false);
     }
 
-    /** A selector grants rights that the other rules of its user cannot take away. */
-    static Stream<String> selectors(String line) {
-        return Stream.of(line.split("[()]", -1));
+    private static boolean forbidWrites(AclRules rules) {
+        return !rules.permits(ALL_WRITES).orElse(true)
+                && rules.grantedAfterRevoking("@write").stream().noneMatch(AclRules::isCategoryWithWrites);
     }
 
-    private static boolean permitWrites(String rules) {
-        return WRITABLE_KEYS.matcher(rules).find()
-                && lastRuleForAllWrites(rules)
-                        .filter(rule -> rule.startsWith("+"))
-                        .isPresent();
-    }
-
-    private static boolean forbidWrites(String rules) {
-        return !WRITABLE_KEYS.matcher(rules).find()
-                || lastRuleForAllWrites(rules)
-                        .filter(rule -> rule.startsWith("-")
-                                && !OTHER_CATEGORY.matcher(rules).find(rules.lastIndexOf(rule)))
-                        .isPresent();
-    }
-
-    private static Optional<String> lastRuleForAllWrites(String rules) {
-        return Stream.of(rules.split(" ", -1)).filter(ALL_WRITES::contains).reduce((earlier, later) -> later);
-    }
-
-    static String names(Stream<String> lines) {
-        return lines.map(WriteRights::name).collect(Collectors.joining(" "));
+    /** The names of the chosen users, as the value of a settings entry. */
+    static String names(List<AclEntry> users, Predicate<AclEntry> isChosen) {
+        return users.stream().filter(isChosen).map(AclEntry::name).collect(Collectors.joining(" "));
     }
 
     static Set<String> names(Map<String, String> settings, String key) {

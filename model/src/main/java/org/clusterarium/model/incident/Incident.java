@@ -88,12 +88,11 @@ public record Incident(
         return facts.stream().anyMatch(IncidentFact.KeysLost.class::isInstance);
     }
 
-    /** Whether two masters took writes for the same data, for longer than a planned failover takes. The writes of one of them are lost when it steps down. */
-    public boolean hadSplitBrain() {
-        return facts.stream()
-                .anyMatch(fact -> fact instanceof IncidentFact.NewFinding found
-                        && found.finding() instanceof ReplicationFinding.SplitMasters
-                        && found.untilMicros().orElse(Long.MAX_VALUE) - found.timeMicros() > MAX_HANDOVER_MICROS);
+    /** The first time that two masters took writes for the same data, for longer than a planned failover takes. The writes of one of them are lost when it steps down. */
+    public Optional<IncidentFact> splitBrain() {
+        return first(fact -> fact instanceof IncidentFact.NewFinding found
+                && found.finding() instanceof ReplicationFinding.SplitMasters
+                && found.untilMicros().orElse(Long.MAX_VALUE) - found.timeMicros() > MAX_HANDOVER_MICROS);
     }
 
     /** Whether its only outage began and ended in a gap of the polls, so that its length is unknown. */

@@ -6,16 +6,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.AclRules;
 
 /** The commands that write on one server. Subcommands are tracked separately, because in Valkey 9 one subcommand of CLUSTER writes. */
 public final class WriteCommands {
     private static final int FLAGS = 2;
     private static final int CATEGORIES = 6;
     private static final int SUBCOMMANDS = 9;
-    private static final Set<String> READING_CATEGORIES = Set.of("@read", "@connection", "@pubsub", "@transaction");
 
     private final Set<String> names = new HashSet<>();
     /** For each write command in lower case, the names by which an ACL rule can mean it. */
@@ -59,22 +58,10 @@ public final class WriteCommands {
         return names.stream().anyMatch(write -> (write + "|").startsWith(name) || name.startsWith(write + "|"));
     }
 
-    /**
-     * Whether ACL rules can permit a write. A category that has writes counts even if later rules take them away one by one.
-     *
-     * @param rules as ACL GETUSER returns them, such as {@code -@all +set}
-     */
-    public boolean mayBePermittedBy(String rules) {
-        boolean mayWrite = false;
-        for (String rule : rules.split(" ", -1)) {
-            if (rule.equals("-@all") || rule.equals("-@write")) {
-                mayWrite = false;
-            } else if (rule.startsWith("+")) {
-                String name = rule.substring(1);
-                mayWrite |= name.startsWith("@") ? !READING_CATEGORIES.contains(name) : isNamedBy(name);
-            }
-        }
-        return mayWrite;
+    /** Whether ACL rules can permit a write. A category that has writes counts even if later rules take them away one by one. */
+    public boolean mayBePermittedBy(AclRules rules) {
+        return rules.grantedAfterRevoking("@write").stream()
+                .anyMatch(name -> AclRules.isCategoryWithWrites(name) || isNamedBy(name));
     }
 
     /**
@@ -82,12 +69,8 @@ public final class WriteCommands {
      *
      * @param command in lower case
      */
-    public boolean isPermitted(String command, String rules) {
-        Set<String> meant = ruleNames.getOrDefault(command, Set.of(command, "@all"));
-        return Stream.of(rules.split(" ", -1))
-                .filter(rule -> !rule.isEmpty() && meant.contains(rule.substring(1)))
-                .reduce((earlier, later) -> later)
-                .filter(rule -> rule.startsWith("+"))
-                .isPresent();
+    public boolean isPermitted(String command, AclRules rules) {
+        return rules.permits(ruleNames.getOrDefault(command, Set.of(command, "@all")))
+                .orElse(false);
     }
 }

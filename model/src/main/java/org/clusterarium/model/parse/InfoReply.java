@@ -10,6 +10,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
@@ -25,6 +26,9 @@ public record InfoReply(Map<String, String> fields) {
 
     /** A guard against malformed replies: no server has this many databases. */
     private static final int MAX_DATABASES = 100_000;
+
+    /** A replica acknowledges its offset once a second. */
+    private static final int OVERDUE_ACK_SECONDS = 5;
 
     public InfoReply {
         fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
@@ -59,6 +63,17 @@ public record InfoReply(Map<String, String> fields) {
 
     /** Replicas connected to the server: fields {@code slave0:ip=…,port=…} of the section replication, those with a port. */
     public List<NodeAddress> connectedReplicas() {
+        return replicas(any -> true);
+    }
+
+    /** Those {@link #connectedReplicas} that are online, but have acknowledged no offset for some seconds since their sync. One that still loads its copy can be among them. */
+    public List<NodeAddress> replicasWithoutAck() {
+        return replicas(name -> word(fields.getOrDefault(name, ""), "state").equals("online")
+                && part(name, "offset").orElse(-1) == 0
+                && part(name, "lag").orElse(0) >= OVERDUE_ACK_SECONDS);
+    }
+
+    private List<NodeAddress> replicas(Predicate<String> isChosenField) {
         List<NodeAddress> replicas = new ArrayList<>();
         fields.forEach((name, value) -> {
             if (!name.startsWith("slave") || !Character.isDigit(name.charAt(name.length() - 1))) {
@@ -66,7 +81,7 @@ public record InfoReply(Map<String, String> fields) {
             }
             String host = word(value, "ip");
             long port = part(name, "port").orElse(0);
-            if (!host.isEmpty() && port > 0 && port <= 65_535) {
+            if (!host.isEmpty() && port > 0 && port <= 65_535 && isChosenField.test(name)) {
                 replicas.add(new NodeAddress(host, (int) port, 0));
             }
         });
@@ -114,6 +129,11 @@ public record InfoReply(Map<String, String> fields) {
     /** Whether the server has another {@code run_id} than this one, and may have lost keys by that restart. False if it tells none. */
     public boolean showsLossyRestart(String earlierRunId) {
         return text("run_id").filter(runId -> !runId.equals(earlierRunId)).isPresent() && !hasKeysInAof();
+    }
+
+    /** Whether the server was started with a configuration file; empty if the reply does not tell. */
+    public Optional<Boolean> hasConfigFile() {
+        return text("config_file").map(path -> !path.isEmpty());
     }
 
     /** Whether some key has a time to live. */

@@ -227,6 +227,7 @@ public record NodeInfo(
      * @param linkDownSeconds for how long this replica has had no link to its master; 0 while it has one, or never had
      * @param unfilledBacklogBytes by which its replication backlog will still grow; 0 if it has none
      * @param hasReader whether a program without a port reads its replication stream, as a migration does
+     * @param withoutAck as {@link InfoReply#replicasWithoutAck()}
      */
     public record SyncStatistics(
             long started,
@@ -234,8 +235,13 @@ public record NodeInfo(
             long receivedBytes,
             long linkDownSeconds,
             long unfilledBacklogBytes,
-            boolean hasReader) {
-        public static final SyncStatistics NONE = new SyncStatistics(0, 0, 0, 0, 0, false);
+            boolean hasReader,
+            List<NodeAddress> withoutAck) {
+        public static final SyncStatistics NONE = new SyncStatistics(0, 0, 0, 0, 0, false, List.of());
+
+        public SyncStatistics {
+            withoutAck = List.copyOf(withoutAck);
+        }
 
         static SyncStatistics of(InfoReply info) {
             return new SyncStatistics(
@@ -252,7 +258,8 @@ public record NodeInfo(
                                             - info.number("repl_backlog_histlen")
                                                     .orElse(0)),
                     info.number("connected_slaves").orElse(0)
-                            > info.connectedReplicas().size());
+                            > info.connectedReplicas().size(),
+                    info.replicasWithoutAck());
         }
     }
 }

@@ -136,6 +136,19 @@ public record Plan(
         return SlotSet.union(moves().stream().map(SlotMove::slots));
     }
 
+    /** The steps that give a master a new replica in order to have a copy. A master that is to follow may be half of a split brain, and must step down in any case. */
+    public List<PlanStep.Replicate> newReplicas(ClusterTopology now) {
+        boolean joins = kind == PlanKind.CREATE || kind == PlanKind.ADD_NODE;
+        return steps.stream()
+                .flatMap(step -> step instanceof PlanStep.Replicate replicate ? Stream.of(replicate) : Stream.empty())
+                .filter(step -> joins
+                        || kind == PlanKind.REPLICATE
+                                && now.node(step.node())
+                                        .filter(ClusterNode::isReplica)
+                                        .isPresent())
+                .toList();
+    }
+
     /** Whether all slots that this master has now change hands. */
     public boolean drains(NodeId master, ClusterTopology now) {
         SlotSet owned = now.slotsOf(master);

@@ -15,9 +15,10 @@ import org.clusterarium.model.topology.SlotSet;
  *
  * @param figures key counts and sizes of these slots; 0 for all other slots
  * @param risks risks that can only be found by querying the keys and the servers
+ * @param areLoginsKnown whether each new replica and its master have told their logins
  */
-public record MoveContents(SlotFigures figures, List<Risk> risks) {
-    public static final MoveContents UNKNOWN = new MoveContents(SlotFigures.UNKNOWN, List.of());
+public record MoveContents(SlotFigures figures, List<Risk> risks, boolean areLoginsKnown) {
+    public static final MoveContents UNKNOWN = ofRisks(List.of());
 
     public MoveContents {
         risks = List.copyOf(risks);
@@ -45,11 +46,11 @@ public record MoveContents(SlotFigures figures, List<Risk> risks) {
                 all.add(new Risk.MovesBlocked(finding));
             }
         }
-        return new MoveContents(figures, all);
+        return new MoveContents(figures, all, areLoginsKnown);
     }
 
     /** Contents with risks only, for a plan whose slots were not measured. */
     public static MoveContents ofRisks(List<Risk> risks) {
-        return new MoveContents(SlotFigures.UNKNOWN, risks);
+        return new MoveContents(SlotFigures.UNKNOWN, risks, false);
     }
 }

@@ -159,13 +159,14 @@ public record PlanPreview(
                 true);
     }
 
-    /** Updates the checks of formats and key sizes. Inspecting the slots also queries the formats of source and target. */
+    /** Updates the checks of formats, key sizes and logins. Inspecting the slots also queries the formats of source and target. */
     private Map<RiskCheck, Boolean> checksWith(MoveContents contents) {
         Map<RiskCheck, Boolean> all = new HashMap<>(checks);
         if (!moves.isEmpty()) {
             all.put(RiskCheck.FORMATS, contents.figures().keys().isPresent());
             all.put(RiskCheck.KEY_SIZES, contents.figures().bytes().isPresent());
         }
+        all.replace(RiskCheck.REPLICA_LOGINS, contents.areLoginsKnown());
         return all;
     }
 

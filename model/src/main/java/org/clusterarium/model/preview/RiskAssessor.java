@@ -81,6 +81,10 @@ final class RiskAssessor {
                 .forEach(step -> assessor.risks.add(new Risk.Irreversible(step)));
         assessor.recordCheck(RiskCheck.UNDO);
         assessor.assessSavedRoles();
+        if (!plan.newReplicas(picture.topology()).isEmpty()) {
+            // a survey does not include servers that have yet to join
+            assessor.recordCheck(RiskCheck.REPLICA_LOGINS, false);
+        }
         assessor.risks.sort(Comparator.comparing(Risk::level));
         return assessor;
     }

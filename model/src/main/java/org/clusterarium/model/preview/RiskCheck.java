@@ -16,6 +16,8 @@ public enum RiskCheck {
     KEY_SIZES,
     /** How far a replica is behind its master. */
     LAG,
+    /** Whether new replicas can log in to their masters. */
+    REPLICA_LOGINS,
     /** What the new value of a setting does. */
     SETTINGS,
     /** Whether the plan can be undone. */

@@ -38,7 +38,7 @@ class HealthTest {
             FollowsOutsider Ghost HidesInfoFromSentinels InHandshake LinkDown MajorityOnOneHost
             MasterWithoutReplica MemoryAlmostFull NoFitReplica NoSentinelMajority NoSentinelQuorum NodeFailed
             NodeSuspected NotKnownToAll OneHost OutOfSentinelsReach RefusesSentinels ReplicaCopies ReplicaLags
-            ReplicaLinkDown ReplicaOfNoMaster ReplicaRefusesWrites ReplicasOnHostOfMaster RestartsEmpty
+            ReplicaLinkDown ReplicaOfNoMaster ReplicaRefusesWrites ReplicasOnHostOfMaster ReplicaSendsNoAck RestartsEmpty
             SentinelCutOff SentinelDead SentinelFileUnwritable SentinelIdTwice SentinelIdle SentinelNamesOldMaster SentinelInTilt
             SentinelSettingsDiffer SentinelSilent SentinelUnknown SeveralMasters SlotOpen SlotOpenOnReplica
             SlotsDisputed SlowNode StrayKeys ViewsDisagree WatchedTwice ServerListedTwice

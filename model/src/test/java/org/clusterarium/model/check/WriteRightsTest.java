@@ -25,6 +25,7 @@ class WriteRightsTest {
         "~* +@all, ~* +@all -@write (~cart:* +@write), true",
         "~cart:* +@all, ~* +@all -@write (~cart:* +@write), false",
         "~* +@all, ~cart:* +@all, true",
+        "~cart:* +@all, ~cart:* ~log(eu) +@all, false",
         "~cart:* ~order:* +@all, ~cart:* %R~order:* +@all, true",
         "~cart:7 ~cart:old:* +@all, %RW~cart:* +@all, false",
         "~cart:* +@all, ~cart: +@all, true",

@@ -76,7 +76,8 @@ final class FrozenOperations implements Operations, Inspection {
                 FrozenSurvey.at(lab, Set.of(Measure.KEYS, Measure.BYTES))
                         .picture()
                         .figures(),
-                List.of()));
+                List.of(),
+                false));
     }
 
     @Override

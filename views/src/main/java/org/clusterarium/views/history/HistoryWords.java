@@ -129,6 +129,7 @@ public final class HistoryWords {
                 .filter(IncidentFact.KeysLost.class::isInstance)
                 .findFirst()
                 .or(() -> silence(incident))
+                .or(incident::splitBrain)
                 .map(IncidentFact::timeMicros)
                 .orElse(incident.headlineMicros());
     }
@@ -145,7 +146,7 @@ public final class HistoryWords {
         if (silence(incident).isPresent()) {
             return text("headline.silent", when);
         }
-        if (incident.hadSplitBrain()) {
+        if (incident.splitBrain().isPresent()) {
             return text("headline.split", when);
         }
         if (incident.longerSilenceMicros().isPresent()) {

@@ -55,7 +55,9 @@ public record Review(
     }
 
     private static long harm(Incident incident) {
-        return incident.isRefusing() || incident.hasLostKeys() || incident.hadSplitBrain()
+        return incident.isRefusing()
+                        || incident.hasLostKeys()
+                        || incident.splitBrain().isPresent()
                 ? Long.MAX_VALUE
                 : incident.refusalMicros().orElse(0);
     }

@@ -9,7 +9,6 @@ import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanStaleness;
-import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Premises;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.MoveContents;
@@ -49,7 +48,7 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
 
     /** Whether the servers can tell of risks that a survey does not show: in the keys that move, or in the login of a new replica. */
     boolean needsLookAtServers() {
-        return !plan.moves().isEmpty() || plan.steps().stream().anyMatch(PlanStep.Replicate.class::isInstance);
+        return !plan.moves().isEmpty() || !plan.newReplicas(picture.topology()).isEmpty();
     }
 
     /** Returns a copy whose preview includes the scanned contents of the slots that move. */

@@ -62,6 +62,18 @@ class HistoryViewModelTest {
     }
 
     @Test
+    void theHeadlineOfASplitBrainHasItsTimeAndNotThatOfAnEarlierOutage() {
+        OptionalLong end = OptionalLong.of(900_000_000);
+        List<IncidentFact> facts = List.of(
+                new IncidentFact.WritesRefused(0, 1, OptionalLong.of(5_000_000)),
+                new IncidentFact.NewFinding(600_000_000, new ReplicationFinding.SplitMasters(List.of()), end));
+
+        assertThat(words.headline(new Incident(0, end, HealthState.OUTAGE, facts, Map.of()), 0))
+                .startsWith("two masters took writes")
+                .endsWith("01:10");
+    }
+
+    @Test
     void theFirstSentenceSaysWhatHappenedLastNight() {
         Review review = read();
 

@@ -136,31 +136,36 @@ public final class FixCommand extends OperationCommand.Throttled {
         return cluster.with(AddNodePlanner.asReplicasAgain(cluster.picture(), returning, plan.plan()), notes);
     }
 
-    /** Returns 1 if damage remains. */
+    /** Returns 1 if damage remains, or an outage that no plan repairs. */
     @Override
     protected int perform(Session session, PreviewedPlan planned) throws IOException {
         int exit = super.perform(session, planned);
         if (exit == 0 && !dryRun && !planned.plan().isEmpty() && !console.json()) {
             planned.notes().forEach(note -> console.println("[NOTE] Still to do: " + note));
         }
-        if (planned.plan().isEmpty() && planned.notes().isEmpty() && !console.json()) {
-            printOtherProblems(planned.survey());
+        if (planned.plan().isEmpty() && planned.notes().isEmpty()) {
+            return reportOtherProblems(planned.survey()) ? 1 : exit;
         }
         return planned.notes().isEmpty() ? exit : 1;
     }
 
-    /** "Nothing to do" alone would sound like a healthy cluster. No plan repairs a replica's link or a master that refuses writes. */
-    private void printOtherProblems(ClusterSurvey survey) {
+    /**
+     * "Nothing to do" alone would sound like a healthy cluster. No plan repairs a replica's link or a master that refuses writes.
+     *
+     * @return whether one of the problems is an outage
+     */
+    private boolean reportOtherProblems(ClusterSurvey survey) {
         FindingWords words = FindingWords.ofAddresses(survey.picture().topology(), Locale.ENGLISH);
         List<Finding> others = HealthCheck.check(survey.observation()).stream()
                 .filter(finding -> finding.state() == HealthState.OUTAGE
                         || finding instanceof ReplicationFinding && finding.state() == HealthState.AT_RISK)
                 .toList();
-        words.describeGrouped(others)
-                .values()
-                .forEach(problem -> console.println("[NOTE] Not repaired here: " + problem));
-        if (!others.isEmpty()) {
+        if (!others.isEmpty() && !console.json()) {
+            words.describeGrouped(others)
+                    .values()
+                    .forEach(problem -> console.println("[NOTE] Not repaired here: " + problem));
             console.println("cluster check tells what helps.");
         }
+        return others.stream().anyMatch(finding -> finding.state() == HealthState.OUTAGE);
     }
 }

@@ -196,9 +196,14 @@ public abstract class OperationCommand extends ServerCommand {
         if (movesSlots() && session.topology().has(Capability.SLOTS)) {
             warnAboutFailedNodes(session.topology());
         }
+        // --yes skips the scan of keys, but the logins of new replicas take only a few questions
+        boolean isQuick = planned.plan().moves().isEmpty()
+                && !planned.plan().newReplicas(planned.topology()).isEmpty();
         return perform(
                 session,
-                dryRun || !yes ? planned.measured(context(session), console) : planned.withPaceRisk(context(session)));
+                dryRun || !yes || isQuick
+                        ? planned.measured(context(session), console)
+                        : planned.withPaceRisk(context(session)));
     }
 
     /** @param needsServers false if it is enough that Sentinels answer */

@@ -24,6 +24,7 @@ import org.clusterarium.model.migration.WriteCommands;
 import org.clusterarium.model.migration.WriteStop;
 import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
+import org.clusterarium.model.parse.AclRules;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.Platform;
@@ -156,7 +157,8 @@ final class InventoryReader {
                         .filter(name -> !MigrationUsers.contains(name))
                         .collect(Collectors.toSet()),
                 users.stream()
-                        .filter(user -> user.selectors().stream().anyMatch(writes::mayBePermittedBy))
+                        .filter(user ->
+                                user.selectors().stream().map(AclRules::of).anyMatch(writes::mayBePermittedBy))
                         .map(AclUser::name)
                         .collect(Collectors.toSet()),
                 users.stream()

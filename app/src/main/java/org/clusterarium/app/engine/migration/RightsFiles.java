@@ -59,10 +59,8 @@ final class RightsFiles {
         if (hasAclFile) {
             return Optional.of(ACL_SAVE);
         }
-        return links.info(server, "server")
-                .text("config_file")
-                .filter(path -> !path.isEmpty())
-                .map(path -> ServerRole.CONFIG_REWRITE);
+        boolean hasConfigFile = links.info(server, "server").hasConfigFile().orElse(false);
+        return hasConfigFile ? Optional.of(ServerRole.CONFIG_REWRITE) : Optional.empty();
     }
 
     private Kind repeat(NodeAddress server, NodeCommand command) {

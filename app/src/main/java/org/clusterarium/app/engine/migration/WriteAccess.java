@@ -19,6 +19,7 @@ import org.clusterarium.model.migration.MigrationRecord.Rights;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.WriteCommands;
+import org.clusterarium.model.parse.AclRules;
 import org.clusterarium.model.topology.NodeAddress;
 import org.slf4j.LoggerFactory;
 
@@ -179,7 +180,7 @@ final class WriteAccess implements AutoCloseable {
         if (AclUser.all(links, server).stream()
                 .filter(user -> !MigrationUsers.contains(user.name()))
                 .anyMatch(user -> Stream.of("set", "flushall")
-                        .anyMatch(command -> writes.isPermitted(command, user.commands())))) {
+                        .anyMatch(command -> writes.isPermitted(command, AclRules.of(user.commands()))))) {
             throw new MigrationException(Notice.Kind.NO_EFFECT, server.hostAndPort(), "ACL SETUSER");
         }
     }

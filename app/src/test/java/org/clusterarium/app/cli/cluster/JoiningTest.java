@@ -223,7 +223,11 @@ class JoiningTest {
         assertThat(send(newcomer, "CLUSTER", "INFO").text().orElseThrow()).contains("cluster_known_nodes:1");
 
         send(newcomer, "CONFIG", "SET", "masterauth", "");
+        run("add-node", newcomer.hostAndPort(), seed, "--replica", "--dry-run");
+        assertThat(commands.said()).containsPattern("Examined: [^.]*logins of new replicas");
+        cluster.everywhere("ACL", "SETUSER", "default", "-acl|list");
         assertThat(run(add)).as(commands.said()).isZero();
+        assertThat(commands.said()).containsPattern("Not examined: [^.]*logins of new replicas");
     }
 
     @Test

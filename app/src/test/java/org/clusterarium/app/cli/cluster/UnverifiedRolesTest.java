@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers report their planned roles, but a replica copies nothing, or a restart would bring the old roles back. */
@@ -181,6 +182,13 @@ class UnverifiedRolesTest {
 
         assertThat(commands.execute("cluster", "fix", name(master), "--yes")).isZero();
         assertThat(commands.said()).containsPattern("Not repaired here: .*" + name(cluster.server(1)));
+
+        master.ask("CONFIG", "SET", "min-replicas-to-write", "1");
+        assertThat(commands.execute("cluster", "fix", name(master), "--yes"))
+                .as("an outage")
+                .isEqualTo(1);
+        assertThat(commands.execute("cluster", "fix", name(master), "--yes", "--json"))
+                .isEqualTo(1);
     }
 
     @Test
@@ -200,6 +208,39 @@ class UnverifiedRolesTest {
         RedisProcess master = cluster.server(0);
         RedisProcess replica = cluster.server(1);
         master.ask("SET", "key", "x".repeat(100_000));
+        connectWithSync(master, replica);
+
+        assertThat(commands.execute("cluster", "failover", name(master), name(replica), "--yes"))
+                .isEqualTo(1);
+        assertThat(commands.said()).contains("does not catch up with its master");
+        assertThat(master.log().lines().filter(line -> line.contains("Manual failover requested")))
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_7", "VALKEY_9"})
+    void aCheckNamesAReplicaThatHasConnectedWithoutPsyncUntilItsAdviceIsFollowed(TestServer version) {
+        TestDeployment cluster = keep(TestDeployment.cluster(version, 1, 1));
+        RedisProcess master = cluster.server(0);
+        RedisProcess replica = cluster.server(1);
+        connectWithSync(master, replica);
+        Await.until(
+                "the master misses acknowledgements",
+                30,
+                () -> master.ask("INFO").matches("(?s).*,lag=([5-9]|\\d\\d).*"));
+
+        commands.execute("cluster", "check", name(master));
+        assertThat(commands.said()).containsPattern(name(replica) + ".* has acknowledged nothing");
+
+        replica.ask("CLIENT", "KILL", "TYPE", "master");
+        Await.until(
+                "the replica acknowledges", 30, () -> master.ask("INFO").matches("(?s).*state=online,offset=[1-9].*"));
+        commands.execute("cluster", "check", name(master));
+        assertThat(commands.said()).doesNotContain("acknowledged");
+    }
+
+    /** Grants the right again afterwards, so that the rules do not show what has happened. */
+    private static void connectWithSync(RedisProcess master, RedisProcess replica) {
         master.ask("ACL", "SETUSER", "default", "-psync");
         master.ask("CLIENT", "KILL", "TYPE", "replica");
         Await.until(
@@ -208,12 +249,6 @@ class UnverifiedRolesTest {
                 () -> replica.log().contains("Retrying with SYNC")
                         && replica.ask("INFO").contains("master_link_status:up"));
         master.ask("ACL", "SETUSER", "default", "+psync");
-
-        assertThat(commands.execute("cluster", "failover", name(master), name(replica), "--yes"))
-                .isEqualTo(1);
-        assertThat(commands.said()).contains("does not catch up with its master");
-        assertThat(master.log().lines().filter(line -> line.contains("Manual failover requested")))
-                .hasSize(2);
     }
 
     /** Also hides the rules, so that no check before the plan can know of the refusal. */

@@ -7,28 +7,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.UserLogins;
-import org.clusterarium.model.check.WriteRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.WriteCommands;
+import org.clusterarium.model.parse.AclEntry;
+import org.clusterarium.model.parse.AclRules;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Asks a server whether its ACL refuses writes. All methods block, and return false or empty if the server does not tell. */
 public final class AclProbes {
     private static final WriteCommands NONE_KNOWN = new WriteCommands(new NodeReply.Nil());
-
-    private static final String ENABLED = "user \\S+ (.* )?on .*";
-    private static final Pattern READABLE_KEYS = Pattern.compile("(^| )(%W?RW?)?~");
 
     private final NodeQueries questions;
     private final NodeAddress node;
@@ -48,11 +45,9 @@ public final class AclProbes {
         if (!rules.answered()) {
             return Optional.empty();
         }
-        List<String> users = rules.items().stream()
-                .flatMap(line -> line.text().stream())
-                .filter(line -> line.matches(ENABLED))
-                // a selector grants rights that the other rules of its user cannot take away
-                .flatMap(line -> Stream.of(line.split("[()]", -1)))
+        List<AclRules> users = AclEntry.allOf(rules).stream()
+                .filter(AclEntry::isEnabled)
+                .flatMap(user -> user.selectors().stream())
                 .toList();
         if (users.isEmpty()) {
             return Optional.of(Set.of());
@@ -69,9 +64,9 @@ public final class AclProbes {
         });
     }
 
-    private Optional<Boolean> forbidsWrites(List<String> users) {
-        List<String> withKeys =
-                users.stream().filter(WriteRights.WRITABLE_KEYS.asPredicate()).toList();
+    private Optional<Boolean> forbidsWrites(List<AclRules> users) {
+        List<AclRules> withKeys =
+                users.stream().filter(rules -> !rules.writableKeys().isEmpty()).toList();
         // the table of all commands is large, and most rules show without it that they permit writes
         if (withKeys.stream().anyMatch(NONE_KNOWN::mayBePermittedBy) || isFenced()) {
             return Optional.of(false);
@@ -80,17 +75,16 @@ public final class AclProbes {
     }
 
     /** Whether rules name readable keys, and grant anything after they have last taken all reads away. */
-    private static boolean mayRead(String rules) {
-        return READABLE_KEYS.matcher(rules).find()
-                && (" " + rules).replaceFirst(".*-@(all|read)\\b", "").contains(" +");
+    private static boolean mayRead(AclRules rules) {
+        return !rules.readableKeys().isEmpty()
+                && !rules.grantedAfterRevoking("@read").isEmpty();
     }
 
-    /** The users in a reply to ACL LIST that are off, have no way to log in, or may run no command. A new user begins like that. */
+    /** The users in a reply to ACL LIST that are not {@linkplain AclEntry#isUsable usable}. */
     static Set<String> unusableUsers(NodeReply rules) {
-        return WriteRights.lines(rules.items())
-                .filter(line ->
-                        !(line.matches(ENABLED) && line.matches(".* (nopass|#).*") && line.matches(".*[ (]\\+.*")))
-                .map(line -> line.split(" ", 3)[1])
+        return AclEntry.allOf(rules).stream()
+                .filter(user -> !user.isUsable())
+                .map(AclEntry::name)
                 .collect(Collectors.toSet());
     }
 
@@ -99,32 +93,30 @@ public final class AclProbes {
      * commands again, or all of them.
      */
     static boolean areRightsRestored(NodeReply rules) {
-        Map<String, String> users = WriteRights.lines(rules.items())
-                .collect(Collectors.toMap(line -> line.split(" ", 3)[1], line -> line, (first, second) -> first));
+        Map<String, AclEntry> users = AclEntry.allOf(rules).stream()
+                .collect(Collectors.toMap(AclEntry::name, user -> user, (first, second) -> first));
         return !users.isEmpty()
-                && users.entrySet().stream()
-                        .filter(user -> user.getValue().matches(ENABLED)
-                                && !user.getValue().endsWith(" +@all"))
-                        .allMatch(user -> commandRules(user.getValue())
-                                .equals(commandRules(
-                                        users.getOrDefault(MigrationUsers.backupOf(user.getKey()), user.getValue()))));
+                && users.values().stream()
+                        .filter(user -> user.isEnabled() && !hasAllCommands(user))
+                        .allMatch(user -> user.commands()
+                                .equals(users.getOrDefault(MigrationUsers.backupOf(user.name()), user)
+                                        .commands()));
     }
 
-    private static List<String> commandRules(String user) {
-        return Stream.of(user.split(" ", -1))
-                .filter(rule -> rule.startsWith("+") || rule.startsWith("-"))
-                .toList();
+    private static boolean hasAllCommands(AclEntry user) {
+        List<String> rules = user.selectors().getFirst().commands();
+        return !rules.isEmpty() && rules.getLast().equals("+@all");
     }
 
     /** The users that clients can log in as; {@link UserLogins#UNKNOWN} if the server does not list them. */
     public UserLogins logins() {
-        NodeReply rules = ask(NodeCommand.of("ACL", "LIST"));
-        Set<String> unusable = unusableUsers(rules);
-        String users = WriteRights.lines(rules.items())
-                .map(line -> line.split(" ", 3)[1])
-                .filter(user -> !unusable.contains(user) && !MigrationUsers.contains(user))
+        List<AclEntry> all = AclEntry.allOf(ask(NodeCommand.of("ACL", "LIST")));
+        String users = all.stream()
+                .filter(AclEntry::isUsable)
+                .map(AclEntry::name)
+                .filter(user -> !MigrationUsers.contains(user))
                 .collect(Collectors.joining(" "));
-        Map<String, String> settings = new HashMap<>(ReplicaLogin.ofUsers(rules.items()));
+        Map<String, String> settings = new HashMap<>(ReplicaLogin.ofUsers(all));
         settings.put(ConfigurationCheck.USERS, users);
         return users.isEmpty() ? UserLogins.UNKNOWN : UserLogins.of(settings);
     }

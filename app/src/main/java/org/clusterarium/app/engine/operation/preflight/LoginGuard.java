@@ -1,19 +1,16 @@
 package org.clusterarium.app.engine.operation.preflight;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.preview.Risk;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
@@ -26,19 +23,28 @@ record LoginGuard(ClusterGateway gateway, Plan plan, ClusterTopology now) {
                 require(failover.master(), failover.replica(), failover.mode());
             } else if (step instanceof SentinelStep.FailOver failover) {
                 require(failover.master(), failover.replica(), failover.mode());
-            } else if (step instanceof PlanStep.Replicate replicate && isForCopy(replicate)) {
-                requireLogin(replicate.node(), replicate.master());
             }
         }
+        plan.newReplicas(now).forEach(step -> requireLogin(step.node(), step.master()));
     }
 
-    /** The risks for new replicas. A survey cannot show them, because it does not include servers that have yet to join. */
-    List<Risk> risksOfNewReplicas() {
-        return plan.steps().stream()
-                .flatMap(step -> step instanceof PlanStep.Replicate replicate ? Stream.of(replicate) : Stream.empty())
-                .filter(step -> isForCopy(step) && isRefused(step.node(), step.master()))
-                .<Risk>map(step -> new Risk.FollowerLockedOut(step.node(), step.master()))
-                .toList();
+    /**
+     * Adds the risks for new replicas. A survey cannot show them, because it does not include servers that have yet to join.
+     *
+     * @return whether all these replicas and their masters have told their logins
+     */
+    boolean examineNewReplicas(List<Risk> risks) {
+        boolean areKnown = true;
+        for (PlanStep.Replicate step : plan.newReplicas(now)) {
+            ReplicaLogin replica = login(step.node());
+            ReplicaLogin master = login(step.master());
+            if (replica.isRefusedBy(master)) {
+                risks.add(new Risk.FollowerLockedOut(step.node(), step.master()));
+            } else {
+                areKnown &= replica.isComparableWith(master);
+            }
+        }
+        return areKnown;
     }
 
     private void require(NodeId old, NodeId candidate, FailoverMode mode) {
@@ -47,22 +53,10 @@ record LoginGuard(ClusterGateway gateway, Plan plan, ClusterTopology now) {
         }
     }
 
-    /** A member that is a master may be the second master of a split, which must step down in any case. */
-    private boolean isForCopy(PlanStep.Replicate step) {
-        return plan.kind() == PlanKind.CREATE
-                || plan.kind() == PlanKind.ADD_NODE
-                || plan.kind() == PlanKind.REPLICATE
-                        && now.node(step.node()).filter(ClusterNode::isReplica).isPresent();
-    }
-
     private void requireLogin(NodeId replica, NodeId master) {
-        if (isRefused(replica, master)) {
+        if (login(replica).isRefusedBy(login(master))) {
             throw new RefusedException(PlanObstacle.LOCKED_OUT, replica, master);
         }
-    }
-
-    private boolean isRefused(NodeId replica, NodeId master) {
-        return login(replica).isRefusedBy(login(master));
     }
 
     private ReplicaLogin login(NodeId server) {

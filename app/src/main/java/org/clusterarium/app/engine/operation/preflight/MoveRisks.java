@@ -144,7 +144,7 @@ public final class MoveRisks {
                 .forEach(risks::add);
         replicaWaitRisk(now).ifPresent(risks::add);
         addLockOutRisks(now);
-        risks.addAll(new LoginGuard(context.gateway(), plan, now).risksOfNewReplicas());
+        boolean areLoginsKnown = new LoginGuard(context.gateway(), plan, now).examineNewReplicas(risks);
         Rights.slowerMoveRisk(context).ifPresent(risks::add);
         Map<NodeId, SlotSet> migrated =
                 slots(move -> usesMigrate(move) && capabilities.hasRoomForBigKeys(move.source()));
@@ -172,7 +172,7 @@ public final class MoveRisks {
         if (seen < total) {
             risks.add(new Risk.KeysUnseen(seen, total));
         }
-        return new MoveContents(all.isEmpty() ? SlotFigures.UNKNOWN : figures(found.values()), risks);
+        return new MoveContents(all.isEmpty() ? SlotFigures.UNKNOWN : figures(found.values()), risks, areLoginsKnown);
     }
 
     /** Finds users that a master would refuse when it gets its first slots. Findings compare only masters that own slots. */

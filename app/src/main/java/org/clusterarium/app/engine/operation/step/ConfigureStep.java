@@ -102,8 +102,8 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
         if (written.isOk()) {
             return Verification.passed(PlanObstacle.CHECKED_REWRITE, 1L);
         }
-        return info.text("config_file").equals(Optional.of(""))
-                ? Verification.passed(PlanObstacle.CHECKED_NO_FILE, node)
-                : Verification.passed(PlanObstacle.CHECKED_NO_REWRITE, node, Reason.fromReply(written));
+        return info.hasConfigFile().orElse(true)
+                ? Verification.passed(PlanObstacle.CHECKED_NO_REWRITE, node, Reason.fromReply(written))
+                : Verification.passed(PlanObstacle.CHECKED_NO_FILE, node);
     }
 }

@@ -54,17 +54,14 @@ record RoleFiles(StepIo io) {
     }
 
     private void note(NodeAddress server, NodeReply.Error refusal) {
-        if (!refusal.message().contains(NO_FILE) && hasFile(server)) {
+        if (!refusal.message().contains(NO_FILE) && mayHaveFile(server)) {
             io.progress()
                     .doubt(Verification.unverified(
                             PlanObstacle.CHECKED_NO_REWRITE, List.of(server.hostAndPort()), Reason.fromReply(refusal)));
         }
     }
 
-    private boolean hasFile(NodeAddress server) {
-        return InfoReply.of(io.ask(server, StepIo.INFO))
-                .text("config_file")
-                .filter(path -> !path.isEmpty())
-                .isPresent();
+    private boolean mayHaveFile(NodeAddress server) {
+        return InfoReply.of(io.ask(server, StepIo.INFO)).hasConfigFile().orElse(true);
     }
 }
