@@ -15,6 +15,7 @@ import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.scene.Figure.Ink;
 import org.clusterarium.views.scene.Figure.Rect;
 import org.clusterarium.views.scene.Figure.Style;
+import org.clusterarium.views.scene.Layout.Spot;
 import org.clusterarium.views.theme.Token;
 
 /** Draws the key that the user follows: a mark at its slot, the command and its replies in flight, and a tag at each node that has the key. */
@@ -46,7 +47,7 @@ final class KeyFigures {
         journey = KeyJourney.of(trail, scene.bar().isPresent());
         scene.bar().ifPresent(this::markSlot);
         trail.copies().forEach(this::drawCopy);
-        trail.loss().ifPresent(loss -> tagOf(loss.master()).ifPresent(place -> drawLoss(loss.master(), place)));
+        trail.loss().flatMap(loss -> taggable(loss.master())).ifPresent(this::drawLoss);
         journey.legAt(nowMicros).ifPresentOrElse(this::drawLeg, this::drawWaiting);
     }
 
@@ -77,18 +78,20 @@ final class KeyFigures {
         return new Point(scene.bounds().left() + CLIENT_X, scene.bounds().top() + HEIGHT / 2);
     }
 
-    /** The position of a node's tag: at its lower edge, where the tag covers neither the name nor the ribbon. */
-    private Optional<Point> tagOf(NodeId node) {
-        return scene.layout()
-                .spot(node)
-                .filter(spot -> scene.layout().isFullSize(node))
-                .map(spot -> new Point(spot.x(), spot.y() + Math.max(spot.radius() - 2, HEIGHT - 2)));
+    /** The place of a node that is large enough for a tag. */
+    private Optional<Spot> taggable(NodeId node) {
+        return scene.layout().spot(node).filter(spot -> scene.layout().isFullSize(node));
+    }
+
+    private void addTag(Spot spot, String text, Style style) {
+        Box tag = spot.tag(letters(text) + 2 * PADDING, HEIGHT);
+        add(spot.id(), text, new Point(tag.middleX(), tag.middleY()), style);
     }
 
     private void drawCopy(NodeId node, KeyTrail.Copy copy) {
         long arrivalMicros = journey.arrivalMicros(copy);
         boolean hasArrived = nowMicros >= arrivalMicros;
-        Optional<Point> place = tagOf(node);
+        Optional<Spot> place = taggable(node);
         if (place.isEmpty()
                 || trail.loss().filter(loss -> loss.master().equals(node)).isPresent()) {
             return;
@@ -97,7 +100,7 @@ final class KeyFigures {
         (hasArrived ? copy.value() : copy.before()).ifPresent(value -> {
             boolean isStale = hasArrived && nowMicros > journey.endMicros() && trail.isStale(copy.value());
             Style style = isDown || isStale ? outlined(isDown ? Token.MUTED : Token.WARN) : solid();
-            add(node, assignment(value), place.get(), style);
+            addTag(place.get(), assignment(value), style);
         });
         long departureMicros = arrivalMicros - KeyJourney.LEG_MICROS;
         if (!hasArrived && nowMicros >= departureMicros) {
@@ -117,12 +120,12 @@ final class KeyFigures {
                         scene.layout().spot(to).map(end -> scene.routes().arrow(start, end)));
     }
 
-    private void drawLoss(NodeId master, Point place) {
+    private void drawLoss(Spot master) {
         String write = trail.write()
                 .flatMap(KeyTrail.Write::value)
                 .map(this::assignment)
                 .orElse("DEL " + truncate(trail.key()));
-        add(master, scene.words().text("key.lost", write), place, Style.filled(Ink.of(Token.DANGER)));
+        addTag(master, scene.words().text("key.lost", write), Style.filled(Ink.of(Token.DANGER)));
     }
 
     private void drawLeg(KeyJourney.Leg leg) {
@@ -196,8 +199,12 @@ final class KeyFigures {
         return Style.line(Ink.of(colour), 1.5).on(Ink.of(Token.SURFACE));
     }
 
+    private static double letters(String text) {
+        return Math.ceil(TextWidths.of(text, Face.BOLD));
+    }
+
     private void add(Object name, String text, Point centre, Style style) {
-        double letters = Math.ceil(TextWidths.of(text, Face.BOLD));
+        double letters = letters(text);
         double width = letters + 2 * PADDING;
         Box bounds = scene.bounds();
         double x = Math.max(bounds.left() + width / 2, Math.min(centre.x(), bounds.right() - width / 2));

@@ -61,6 +61,19 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
             return Math.hypot(pointX - x, pointY - y) <= radius + TOLERANCE;
         }
 
+        /** The place of a tag of this size: at the lower edge, where it covers neither the name nor the ribbon. It gives way to the caption, which tells the node's state. */
+        Box tag(double width, double height) {
+            double drop = Math.max(radius, height) - 2;
+            Box below = Box.around(x, y + drop, width, height);
+            if (below.overlap(caption) == 0) {
+                return below;
+            } else if (align == 0.5) {
+                // a caption below the node leaves only the upper edge
+                return Box.around(x, y - drop, width, height);
+            }
+            return new Box(caption.left() > x ? caption.left() - width : caption.right(), below.top(), width, height);
+        }
+
         private Box usualCaption() {
             double width = Math.min(TYPICAL_LABEL_WIDTH, caption.width());
             return new Box(caption.left() + (caption.width() - width) * align, caption.top(), width, caption.height());
