@@ -104,8 +104,10 @@ public final class RemoteConnections implements Connections, AutoCloseable {
 
     private Optional<RemoteSession> session(ConnectionSettings settings) {
         return Optional.ofNullable(open.get(settings.name()))
+                .filter(used -> used.settings().ssh().equals(settings.ssh()))
                 .filter(used -> used.settings().seeds().equals(settings.seeds())
-                        && used.settings().ssh().equals(settings.ssh()));
+                        || settings.equals(saved.get(settings.name()))
+                                && used.settingsToRemember().known().containsAll(settings.seeds()));
     }
 
     /** Whether the window is connected to these servers in mode OPERATE. */
@@ -272,6 +274,21 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     /** Records what was found about a deployment, if it is one of these connections. Never blocks. */
     void record(DeploymentStatus status) {
         recorder.note(status);
+        dropRemovedSeeds(status.name());
+    }
+
+    /** Saves at once, because a removed node would show the next start and the command line an empty cluster. */
+    private synchronized void dropRemovedSeeds(String name) {
+        RemoteSession session = open.get(name);
+        ConnectionSettings before = saved.get(name);
+        if (session == null || before == null || writing.isShutdown()) {
+            return;
+        }
+        ConnectionSettings now = session.settingsToRemember();
+        if (!now.seeds().equals(session.settings().seeds()) && !now.seeds().containsAll(before.seeds())) {
+            saved.put(name, now.withSuppression(before.suppression()));
+            writing.execute(this::saveFile);
+        }
     }
 
     private static SecretSupplier servers(ConnectionSettings settings, Secrets secrets) {

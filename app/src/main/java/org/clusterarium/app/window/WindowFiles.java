@@ -1,6 +1,7 @@
 package org.clusterarium.app.window;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -63,12 +64,21 @@ abstract class WindowFiles {
      * @param name that is suggested, without the suffix
      */
     final void save(FileKind kind, String name, FileTask write) {
-        dialogs.toSave(kind, name.replaceAll(FORBIDDEN_IN_NAMES, "-") + kind.suffix())
-                .map(kind::withSuffix)
+        askWhereToSave(kind, name.replaceAll(FORBIDDEN_IN_NAMES, "-") + kind.suffix())
                 .ifPresent(chosen -> inBackground(kind, chosen, "notSaved", chosen.toString(), file -> {
                     write.with(file);
                     tell(Notice.Severity.INFO, text(kind, "saved", file.toString()));
                 }));
+    }
+
+    /** A dialog asks before it replaces a file, but knows only the typed name. So it opens again with the whole name if the suffix makes that of another file. */
+    private Optional<Path> askWhereToSave(FileKind kind, String suggestion) {
+        return dialogs.toSave(kind, suggestion).flatMap(typed -> {
+            Path file = kind.withSuffix(typed);
+            return file.equals(typed) || !Files.isRegularFile(file)
+                    ? Optional.of(file)
+                    : askWhereToSave(kind, file.getFileName().toString());
+        });
     }
 
     /** Reads a file in the background, or shows why it cannot be opened. */

@@ -87,6 +87,22 @@ class ChallengesTest {
     }
 
     @Test
+    void writesThatAnExperimentHasLostSolveNoChallenge() {
+        Lesson lesson = LessonCatalog.lesson("lose-a-write", Locale.ENGLISH);
+        Scenario scenario = Scenario.of(LabOptions.of(lesson.lab()), 6).withWrites(100);
+        VirtualLab lab = VirtualLab.form(new VirtualLab.Options("prepared", scenario));
+        play(Experiment.read("cut off host01\nuntil promoted\nheal\nuntil writes lost\nuntil healed", 1), lab);
+        long now = lab.nowMicros();
+
+        Verdict verdict = ChallengeJudge.judge(
+                Challenge.read("expect writes lost", 1), lab.scenario(), new Origin(lab, now), now);
+
+        assertThat(new ChallengeWords(Locale.ENGLISH).verdict(verdict, NodeNames.of(lab.latest())))
+                .startsWith("Not solved yet.")
+                .endsWith("No acknowledged write was lost.");
+    }
+
+    @Test
     void everyChallengeIsTried() {
         assertThat(ATTEMPTS).map(Attempts::id).isEqualTo(LessonCatalog.Chapter.CHALLENGES.ids());
     }

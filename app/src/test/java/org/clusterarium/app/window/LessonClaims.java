@@ -124,7 +124,11 @@ abstract class LessonClaims {
 
         assertThat(results.getFirst().outageMicros()).isGreaterThan(10_000_000L);
         assertThat(results.getLast().lost()).isPresent();
-        assertThat(results.getFirst().affectsAllSlots()).isTrue();
+        // the other slots stop only when the failure is noticed
+        assertThat(results.getFirst().allSlotsMicros())
+                .isStrictlyBetween(
+                        results.getFirst().outageMicros() / 2,
+                        results.getFirst().outageMicros());
         assertThat(results).extracting(Result::isClusterDown).containsExactly(true, false);
         assertThat(masters(1)).containsExactlyInAnyOrder(1, 2, 3);
     }

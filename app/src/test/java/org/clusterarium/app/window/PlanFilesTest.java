@@ -59,6 +59,7 @@ class PlanFilesTest {
 
     private final List<Path> others = new ArrayList<>();
     private final WindowViewModel window = new WindowViewModel(WindowSettings.DEFAULT, tasks::add);
+    private final List<String> suggestions = new ArrayList<>();
     private PlanFiles files;
 
     @BeforeEach
@@ -67,8 +68,9 @@ class PlanFilesTest {
         files = new PlanFiles(window, new FileDialogs() {
             @Override
             public Optional<Path> toSave(FileKind kind, String suggestion) {
-                assertThat(suggestion).isEqualTo("backup.clusterarium-plan");
-                return Optional.of(folder.resolve("monday"));
+                suggestions.add(suggestion);
+                // cancels the second dialog
+                return Optional.of(folder.resolve("monday")).filter(any -> suggestions.size() == 1);
             }
 
             @Override
@@ -89,6 +91,7 @@ class PlanFilesTest {
     void aSavedPlanIsTheFileOfTheCommandLineAndComesBackToTheStage() throws Exception {
         window.savePlan().get().orElseThrow().accept(PLAN);
         runNextTask();
+        assertThat(suggestions).containsExactly("backup.clusterarium-plan");
         Path saved = folder.resolve("monday.clusterarium-plan");
         assertThat(window.notice().get().orElseThrow().text()).contains(saved.toString());
         assertThat(Plan.file().read(new StringReader(Files.readString(saved)))).isEqualTo(PLAN);
@@ -98,6 +101,16 @@ class PlanFilesTest {
         assertThat(window.staged().problem().get().orElseThrow().kind())
                 .as("the stage was asked; there is no deployment to look at")
                 .isEqualTo(StagingProblem.Kind.NO_OPERATIONS);
+    }
+
+    @Test
+    void aNameWithoutItsSuffixReplacesNoFileUnasked() throws Exception {
+        Path other = Files.writeString(folder.resolve("monday.clusterarium-plan"), "my notes");
+
+        window.savePlan().get().orElseThrow().accept(PLAN);
+
+        assertThat(suggestions).containsExactly("backup.clusterarium-plan", "monday.clusterarium-plan");
+        assertThat(other).hasContent("my notes");
     }
 
     @Test

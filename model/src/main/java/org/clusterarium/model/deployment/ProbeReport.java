@@ -55,6 +55,29 @@ public record ProbeReport(
                 .orElse(0);
     }
 
+    /** Like {@link #longestOutage}, but the longest time in which no slot took writes. */
+    public long longestOutageOfAllSlots(long sinceMicros, long nowMicros) {
+        List<Interruption> recent = interruptions().stream()
+                .filter(one -> one.toMicros().orElse(Long.MAX_VALUE) > sinceMicros)
+                .toList();
+        long longest = 0;
+        // such a time begins with the last of its interruptions, and ends with the first
+        for (Interruption last : recent) {
+            List<Interruption> running = recent.stream()
+                    .filter(one -> one.fromMicros() <= last.fromMicros()
+                            && last.fromMicros() < one.toMicros().orElse(nowMicros))
+                    .toList();
+            if (SlotSet.union(running.stream().map(Interruption::slots)).equals(SlotSet.ALL)) {
+                long end = running.stream()
+                        .mapToLong(one -> one.toMicros().orElse(nowMicros))
+                        .min()
+                        .orElseThrow();
+                longest = Math.max(longest, end - last.fromMicros());
+            }
+        }
+        return longest;
+    }
+
     /** The outages as a client felt them: ranges that failed and recovered together are one. In the order in which they began. */
     public List<Interruption> interruptions() {
         Map<List<Object>, List<Outage>> byPeriod = new LinkedHashMap<>();

@@ -220,7 +220,8 @@ public final class HealthRules {
         List<Finding> findings = new ArrayList<>();
         evidence.stored
                 .operations()
-                .forEach(open -> findings.add(new ServiceFinding.OperationUnfinished(open.fileName(), open.isInUse())));
+                .forEach(open ->
+                        findings.add(new ServiceFinding.OperationUnfinished(open.fileName(), open.isUnderWay())));
         evidence.stored.missingReplicas().stream()
                 .filter(address -> !isListed(address, evidence))
                 .forEach(address -> findings.add(new ReplicationFinding.ReplicaMissing(address)));

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.ClusterNode;
@@ -32,14 +34,32 @@ public record Challenge(OptionalInt moves, List<String> allowed, List<Check> che
     private static final String REPLICATE = "replicate";
 
     /** The simulator does the steps, lets the lab come to rest, and then expects the condition. */
-    public record Check(Experiment steps, Condition expected) {}
+    public record Check(Experiment steps, Condition expected) {
+        /** Whether the condition holds at {@code nowMicros}. What has happened before {@code sinceMicros} does not count. */
+        public boolean isMet(Timeline run, long sinceMicros, long nowMicros) {
+            return expected == Condition.WRITES_LOST
+                    ? lostWrites(run, sinceMicros, nowMicros).orElse(0) > 0
+                    : expected.holds(run, sinceMicros, nowMicros);
+        }
+    }
+
+    /** The acknowledged writes that were lost between two moments. Empty if the client has not counted them at the second one. */
+    public static OptionalLong lostWrites(Timeline run, long sinceMicros, long nowMicros) {
+        long before = run.snapshotAt(sinceMicros).probe().lost().orElse(0);
+        return StatusLight.lostWrites(run.snapshotAt(nowMicros)).stream()
+                .map(all -> Math.max(0, all - before))
+                .findFirst();
+    }
 
     /** What the simulator says about an attempt. */
     public sealed interface Verdict {
-        record Solved(Check check, Timeline run) implements Verdict {}
+        record Solved(Check check, Timeline run, long sinceMicros) implements Verdict {}
 
-        /** @param run of the simulator, up to the moment of the check */
-        record Missed(Check check, Timeline run) implements Verdict {}
+        /**
+         * @param run of the simulator, up to the moment of the check
+         * @param sinceMicros when the challenge began
+         */
+        record Missed(Check check, Timeline run, long sinceMicros) implements Verdict {}
 
         record WrongCount(int made, int wanted) implements Verdict {}
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -14,9 +15,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.KeyJourney;
 import org.clusterarium.model.trace.KeyTrail;
 import org.clusterarium.model.trace.Timeline;
@@ -62,7 +61,7 @@ public final class ExperimentRun {
      * @param isDown whether some slot still refused writes at the end
      * @param refused writes since the beginning
      * @param lost acknowledged writes that were lost since the beginning; empty while that is unknown
-     * @param affectsAllSlots whether all slots refused writes for most of the outage; always so outside a cluster
+     * @param allSlotsMicros longest time in which no slot accepted writes; outside a cluster, the whole outage
      * @param isClusterDown whether every node of a cluster refused all commands at the end
      */
     public record Result(
@@ -70,8 +69,13 @@ public final class ExperimentRun {
             boolean isDown,
             long refused,
             OptionalLong lost,
-            boolean affectsAllSlots,
-            boolean isClusterDown) {}
+            long allSlotsMicros,
+            boolean isClusterDown) {
+        /** Whether all slots refused writes for the whole outage. Slots fail and recover within a second of each other. */
+        public boolean affectsAllSlots() {
+            return allSlotsMicros >= Math.max(outageMicros / 2, outageMicros - TimeUnit.SECONDS.toMicros(1));
+        }
+    }
 
     /**
      * A command that was typed.
@@ -305,19 +309,7 @@ public final class ExperimentRun {
                 probe.isDown(),
                 probe.refused() - probeAtStart.refused(),
                 lost,
-                affectsAllSlots(probe, longest, until),
+                probe.longestOutageOfAllSlots(startMicros, until),
                 end.filter(End::isClusterDown).isPresent());
-    }
-
-    /** Whether the outage affected all slots. Outages shorter than half the longest are ignored, because a failover briefly stops all slots too. */
-    private boolean affectsAllSlots(ProbeReport probe, long longestMicros, long untilMicros) {
-        SlotSet down = SlotSet.EMPTY;
-        for (ProbeReport.Outage outage : probe.outages()) {
-            long end = outage.toMicros().orElse(untilMicros);
-            if (end > startMicros && 2 * (end - outage.fromMicros()) >= longestMicros) {
-                down = down.plus(SlotSet.of(outage.slots()));
-            }
-        }
-        return down.size() == HashSlot.COUNT;
     }
 }

@@ -42,8 +42,8 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         } else if (to.unnamedMaster().isPresent()) {
             notices.add(Notice.of(
                     Kind.TARGET_IS_REPLICA, to.name(), to.unnamedMaster().get()));
-        } else if (!isResumed && to.allKeys() > 0) {
-            notices.add(Notice.of(Kind.TARGET_NOT_EMPTY, to.name(), to.allKeys()));
+        } else if (!isResumed) {
+            checkTargetKeys(from, to, notices);
         }
         for (Inventory side : List.of(from, to)) {
 
@@ -126,6 +126,19 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         }
         if (to.memory().stream().anyMatch(master -> master.evicts() && master.maxMemoryBytes() > 0)) {
             notices.add(Notice.of(Kind.TARGET_EVICTS, to.name()));
+        }
+    }
+
+    /** A migration deletes no key in a database that its source does not have. */
+    private static void checkTargetKeys(Inventory from, Inventory to, List<Notice> notices) {
+        SortedMap<Integer, Long> beyond = to.keys().tailMap(from.databases());
+        long replaced = to.allKeys()
+                - beyond.values().stream().mapToLong(Long::longValue).sum();
+        if (replaced > 0) {
+            notices.add(Notice.of(Kind.TARGET_NOT_EMPTY, to.name(), replaced));
+        }
+        if (!beyond.isEmpty()) {
+            notices.add(Notice.of(Kind.TARGET_KEYS_STAY, to.name(), missing(beyond.keySet(), Set.of()), from.name()));
         }
     }
 

@@ -32,6 +32,7 @@ public record Notice(Kind kind, List<Object> facts) {
         SHORT_BACKLOG(Level.NOTE),
         COUNTS_AS_REPLICA(Level.NOTE),
         TARGET_EVICTS(Level.NOTE),
+        TARGET_KEYS_STAY(Level.NOTE),
         BECOMES_CLUSTER(Level.NOTE),
         MODULES_MISSING(Level.NOTE),
         WAY_BACK_FIELD_EXPIRY(Level.NOTE),

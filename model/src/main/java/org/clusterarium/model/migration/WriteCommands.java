@@ -13,7 +13,6 @@ import org.clusterarium.model.parse.AclRules;
 /** The commands that write on one server. Subcommands are tracked separately, because in Valkey 9 one subcommand of CLUSTER writes. */
 public final class WriteCommands {
     private static final int FLAGS = 2;
-    private static final int CATEGORIES = 6;
     private static final int SUBCOMMANDS = 9;
 
     private final Set<String> names = new HashSet<>();
@@ -30,13 +29,7 @@ public final class WriteCommands {
         if (fields.size() > FLAGS && fields.get(FLAGS).items().contains(NodeReply.Text.of("write"))) {
             String name = fields.getFirst().name().orElse("");
             names.add(name.toUpperCase(Locale.ROOT));
-            Set<String> meant = new HashSet<>(List.of(name, "@all"));
-            fields.stream()
-                    .skip(CATEGORIES)
-                    .limit(1)
-                    .flatMap(list -> list.items().stream())
-                    .forEach(category -> category.name().ifPresent(meant::add));
-            ruleNames.put(name, meant);
+            ruleNames.put(name, AclRules.namesOf(command));
         }
         if (fields.size() > SUBCOMMANDS) {
             fields.get(SUBCOMMANDS).items().forEach(this::read);

@@ -3,7 +3,9 @@ package org.clusterarium.model.parse;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeReply;
 
 /**
  * The rules of one ACL selector, or those of a user outside its selectors. Later rules override earlier ones.
@@ -11,6 +13,9 @@ import java.util.stream.Stream;
  * @param words such as {@code ~app:*}, {@code -@all} and {@code +get}
  */
 public record AclRules(List<String> words) {
+    /** The place of the categories in an entry of a reply to COMMAND. */
+    private static final int CATEGORIES = 6;
+
     private static final Set<String> READING_CATEGORIES = Set.of("@read", "@connection", "@pubsub", "@transaction");
 
     public AclRules {
@@ -21,6 +26,15 @@ public record AclRules(List<String> words) {
     public static AclRules of(String text) {
         return new AclRules(
                 Stream.of(text.split(" ")).filter(word -> !word.isEmpty()).toList());
+    }
+
+    /** The names by which a rule can mean a command: its own, its categories and {@code @all}. The argument is one entry of a reply to COMMAND. */
+    public static Set<String> namesOf(NodeReply command) {
+        Stream<NodeReply> categories =
+                command.items().stream().skip(CATEGORIES).limit(1).flatMap(list -> list.items().stream());
+        Stream<String> names =
+                Stream.concat(command.items().stream().limit(1), categories).flatMap(word -> word.name().stream());
+        return Stream.concat(names, Stream.of("@all")).collect(Collectors.toUnmodifiableSet());
     }
 
     /** The rules that permit or forbid commands, in their order. Each begins with {@code +} or {@code -}. */

@@ -156,7 +156,7 @@ public final class MaintenancePlanner {
 
     /** Restarts the Sentinels on hosts without a server, if the maintenance covers all hosts. */
     private void restartOtherSentinels(List<String> hosts) {
-        if (hosts.isEmpty()) {
+        if (hosts.isEmpty() || hosts.containsAll(allHosts())) {
             restartSentinels(address -> allHosts().stream().noneMatch(host -> picture.isOn(address, host)), false);
         }
     }

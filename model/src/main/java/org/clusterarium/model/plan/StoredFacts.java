@@ -19,7 +19,7 @@ public record StoredFacts(List<OpenJournal> operations, List<String> missingRepl
     /**
      * The journal of an operation that has not ended.
      *
-     * @param isInUse whether a process still works on the operation
+     * @param isUnderWay whether a process still works on the operation
      */
-    public record OpenJournal(String fileName, boolean isInUse) {}
+    public record OpenJournal(String fileName, boolean isUnderWay) {}
 }

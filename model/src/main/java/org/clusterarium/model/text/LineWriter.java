@@ -120,7 +120,8 @@ public final class LineWriter {
             return "%" + Character.forDigit(character / HEX, HEX) + Character.forDigit(character % HEX, HEX);
         }
         return Character.isSurrogate(character) || Character.isISOControl(character) || isLineEnd(character)
-                ? String.format("%%u%04x", (int) character)
+                // the web page's String.format fails on "%%"
+                ? "%u" + String.format("%04x", (int) character)
                 : "";
     }
 

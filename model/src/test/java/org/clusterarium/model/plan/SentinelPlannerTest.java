@@ -62,11 +62,15 @@ class SentinelPlannerTest {
 
     @Test
     void anUpgradeIncludesASentinelThatHasAHostOfItsOwn() {
-        Plan plan = MaintenancePlanner.nodeByNode(picture(new Sentinels(4)), List.of(), false);
+        ClusterPicture picture = picture(new Sentinels(4));
+        List<String> ticked =
+                picture.topology().nodes().stream().map(picture::hostOf).toList();
 
-        assertThat(plan.steps())
-                .filteredOn(SentinelStep.Restart.class::isInstance)
-                .hasSize(4);
+        for (List<String> hosts : List.of(List.<String>of(), ticked)) {
+            assertThat(MaintenancePlanner.nodeByNode(picture, hosts, false).steps())
+                    .filteredOn(SentinelStep.Restart.class::isInstance)
+                    .hasSize(4);
+        }
     }
 
     /** The Sentinels would start another failover under the other name. */

@@ -40,10 +40,10 @@ public final class ChallengeJudge {
                     check.steps(),
                     future,
                     TimeUnit.MILLISECONDS.toMicros(scenario.stage().recoveryMillis()));
-            if (!check.expected().holds(future.timeline(), sinceMicros, future.nowMicros())) {
-                return new Verdict.Missed(check, future.timeline());
+            if (!check.isMet(future.timeline(), sinceMicros, future.nowMicros())) {
+                return new Verdict.Missed(check, future.timeline(), sinceMicros);
             } else if (!checks.hasNext()) {
-                return new Verdict.Solved(check, future.timeline());
+                return new Verdict.Solved(check, future.timeline(), sinceMicros);
             }
         }
     }

@@ -89,6 +89,14 @@ class SameRunTest {
     }
 
     @Test
+    void thePageCanShareARunWithAChineseValue() throws IOException {
+        String calls = "simulator.open('" + ScenarioText.line(Scenario.of(LAB, 1))
+                + "'); simulator.send('SET cart \\u679c'); return encodeURI(simulator.scenario())";
+
+        assertThat(Browser.CHROMIUM.run(PageFiles.wasm(), calls, folder)).contains("cart", "%25u009e");
+    }
+
+    @Test
     void webAssemblyInChromiumRunsAsTheJvm() throws IOException {
         assertThat(Browser.CHROMIUM
                         .run(PageFiles.wasm(), "return " + calls(), folder)

@@ -408,7 +408,7 @@ class LabNodesWindowTest {
                             .getItems().stream()
                                     .map(entry -> ((EventsViewModel.Entry) entry).text())
                                     .toList()
-                                    .containsAll(List.of("S3: stopped and removed", "S3: killed")));
+                                    .containsAll(List.of("S3: stopped and removed", "S3: terminated")));
         }
     }
 

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.lesson.Challenge;
@@ -46,15 +45,15 @@ public final class ChallengeWords {
     public List<String> verdict(Verdict verdict, NodeNames names) {
         String missed = texts.get("challenge.missed");
         return switch (verdict) {
-            case Verdict.Solved it -> explain(true, it.check(), it.run());
-            case Verdict.Missed it -> explain(false, it.check(), it.run());
+            case Verdict.Solved it -> explain(true, it.check(), it.run(), it.sinceMicros());
+            case Verdict.Missed it -> explain(false, it.check(), it.run(), it.sinceMicros());
             case Verdict.WrongCount it -> List.of(missed, texts.get("challenge.count", it.made(), it.wanted()));
             case Verdict.NotAllowed it ->
                 List.of(missed, texts.get("challenge.forbidden", faults.done(it.move(), names::of)));
         };
     }
 
-    private List<String> explain(boolean isSolved, Challenge.Check check, Timeline run) {
+    private List<String> explain(boolean isSolved, Challenge.Check check, Timeline run, long sinceMicros) {
         DeploymentSnapshot end = run.snapshotAt(run.endMicros());
         List<String> sentences =
                 new ArrayList<>(List.of(texts.get(isSolved ? "challenge.solved" : "challenge.missed")));
@@ -69,7 +68,7 @@ public final class ChallengeWords {
                 "challenge.end",
                 new MomentWriter(texts.locale()).write(run, run.endMicros()).whole()));
         if (check.expected() == Condition.WRITES_LOST) {
-            sentences.add(lost(StatusLight.lostWrites(end)));
+            sentences.add(lost(Challenge.lostWrites(run, sinceMicros, run.endMicros())));
         } else if (check.expected() == Condition.PROMOTED) {
             sentences.add(texts.get(isSolved ? "challenge.promoted" : "challenge.unpromoted"));
         }

@@ -20,6 +20,8 @@ import org.clusterarium.views.words.Quantities;
 public final class ExperimentWords {
     /** A shorter outage would be shown as 0.0 s. The number of refused writes says more. */
     private static final long SHORTEST_OUTAGE_MICROS = 50_000;
+    /** Every failover stops all slots for a shorter time. */
+    private static final long SHORTEST_TOTAL_OUTAGE_MICROS = 1_000_000;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -35,6 +37,9 @@ public final class ExperimentWords {
         sentences.add(texts.get("happened"));
         if (result.outageMicros() >= SHORTEST_OUTAGE_MICROS) {
             sentences.add(texts.get(outageKey(result), quantities.roughSeconds(result.outageMicros())));
+            if (!result.affectsAllSlots() && result.allSlotsMicros() >= SHORTEST_TOTAL_OUTAGE_MICROS) {
+                sentences.add(texts.get("outage.meanwhile", quantities.roughSeconds(result.allSlotsMicros())));
+            }
         } else if (result.refused() == 0) {
             sentences.add(texts.get("outage.none"));
         }

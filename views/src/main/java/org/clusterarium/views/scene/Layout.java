@@ -67,11 +67,11 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
             Box below = Box.around(x, y + drop, width, height);
             if (below.overlap(caption) == 0) {
                 return below;
-            } else if (align == 0.5) {
-                // a caption below the node leaves only the upper edge
-                return Box.around(x, y - drop, width, height);
             }
-            return new Box(caption.left() > x ? caption.left() - width : caption.right(), below.top(), width, height);
+            // a caption below the node leaves only the upper edge
+            return align == 0.5
+                    ? Box.around(x, y - drop, width, height)
+                    : new Box(below.left(), caption.bottom(), width, height);
         }
 
         private Box usualCaption() {

@@ -127,7 +127,7 @@ class InspectorViewModelTest {
         selection.node().set(Optional.of(SampleDeployment.HOST02_6381));
 
         assertThat(value("Answers")).isEqualTo("no, the figures are 3.0 s old");
-        assertThat(value("Process")).isEqualTo("killed");
+        assertThat(value("Process")).isEqualTo("terminated");
     }
 
     @Test

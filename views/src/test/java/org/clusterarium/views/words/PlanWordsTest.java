@@ -11,6 +11,7 @@ import org.clusterarium.model.plan.Balance;
 import org.clusterarium.model.plan.Balance.MoveReason;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -18,6 +19,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -43,6 +45,19 @@ class PlanWordsTest {
         }
         assertThat(new PlanWords(Locale.ENGLISH, NodeId::value).reason(impossible.reason()))
                 .isEqualTo(impossible.reason().text());
+    }
+
+    @ParameterizedTest
+    @EnumSource(FailoverMode.class)
+    void everyKindOfFailoverHasATextInBothLanguages(FailoverMode mode) {
+        for (Locale language : List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)) {
+            PlanWords words = new PlanWords(language, id -> "01:6381");
+            assertThat(List.of(
+                            new PlanStep.Failover(NODE, NODE, mode),
+                            new SentinelStep.FailOver("shop", NODE, NODE, mode, 100, true, List.of()),
+                            new SentinelStep.FailOver("shop", NODE, NODE, mode, 100, false, List.of())))
+                    .allSatisfy(step -> assertThat(words.step(step)).contains("01:6381"));
+        }
     }
 
     @ParameterizedTest

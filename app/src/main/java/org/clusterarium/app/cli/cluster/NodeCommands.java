@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.clusterarium.app.cli.operation.OperationCommand;
@@ -30,6 +31,7 @@ import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import picocli.CommandLine.Command;
@@ -175,8 +177,26 @@ public final class NodeCommands {
             int exit = super.perform(session, planned);
             if (exit == 0 && !dryRun) {
                 session.storedFacts(environment.knownServers()).forgetDetached(planned.plan());
+                dropSeed(session, planned.survey().picture().topology());
             }
             return exit;
+        }
+
+        private void dropSeed(Session session, ClusterTopology before) throws IOException {
+            ClusterNode removed =
+                    before.node(session.node(words.getLast(), before)).orElseThrow();
+            Function<ClusterNode, NodeAddress> reachable = node -> session.gateway()
+                    .routes()
+                    .reachable(node.id(), node.address())
+                    .withoutBus();
+            List<NodeAddress> remaining = before.nodes().stream()
+                    .filter(node -> node.isUsable() && !node.equals(removed))
+                    .map(reachable)
+                    .toList();
+            environment.dropSeed(
+                    reachable.apply(removed),
+                    remaining,
+                    environment.settings(servers()).ssh());
         }
     }
 

@@ -62,7 +62,7 @@ final class RecoveryReport {
     /** Prints the state of each step that is not done. Returns 1 if something is left to do. */
     int printRemaining(Recovery recovery, Path journal, boolean isInUse) {
         console.printResult(() -> document(recovery, journal, isInUse), () -> {
-            console.println(journal.getFileName() + (isInUse ? " is being carried out by another process" : ""));
+            console.println(journal.getFileName() + (isInUse ? " is open in another process" : ""));
             recovery.steps().stream()
                     .filter(advice -> advice.verdict() != StepAdvice.Verdict.ALREADY_DONE)
                     .forEach(advice -> console.println(verdict(advice) + ": " + words.step(advice.resumeAs())

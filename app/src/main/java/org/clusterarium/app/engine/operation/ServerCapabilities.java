@@ -26,6 +26,7 @@ import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion.Product;
+import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -332,6 +333,16 @@ public final class ServerCapabilities {
                                 && of(node).version()
                                         .filter(KnownDefect.SETSLOT_WAITS::affects)
                                         .isPresent());
+    }
+
+    /** Whether the source could not read the moved keys again, because the target has a newer format. */
+    public boolean isOneWay(SlotMove move) {
+        return of(move.source())
+                .version()
+                .flatMap(source -> of(move.target())
+                        .version()
+                        .filter(target -> !RdbVersions.proves(source, target, RdbVersions::acceptsKeysOf)))
+                .isPresent();
     }
 
     /** Whether one of the servers that were asked has this defect. */

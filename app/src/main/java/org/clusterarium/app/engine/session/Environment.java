@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.clusterarium.app.engine.connect.AuditLog;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret;
@@ -21,6 +23,7 @@ import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.storage.Keychain;
 import org.clusterarium.app.engine.storage.KnownServers;
 import org.clusterarium.app.engine.storage.OwnerOnly;
+import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.app.engine.storage.SettingsFile;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
@@ -99,6 +102,27 @@ public record Environment(
         return new SettingsFile(settingsFile())
                 .connections(
                         problem -> LoggerFactory.getLogger(Environment.class).warn("{}", problem));
+    }
+
+    /**
+     * Takes a removed server out of the saved connections that begin with it. It would show them an empty deployment.
+     *
+     * @param ssh through which the addresses are reached; behind another SSH server they mean other machines
+     * @param remaining become the seeds of a connection that has no other
+     */
+    public void dropSeed(NodeAddress removed, List<NodeAddress> remaining, SshSettings ssh) throws IOException {
+        Predicate<NodeAddress> isRemoved = seed -> seed.hostAndPort().equals(removed.hostAndPort());
+        UnaryOperator<ConnectionSettings> drop =
+                one -> one.ssh().equals(ssh) && one.seeds().stream().anyMatch(isRemoved)
+                        ? one.withLastKnown(remaining).without(isRemoved)
+                        : one;
+        if (saved().stream().anyMatch(one -> !drop.apply(one).equals(one))) {
+            new SettingsFile(settingsFile())
+                    .update(before -> new Settings(
+                            before.window(),
+                            before.lastDeployment(),
+                            before.connections().stream().map(drop).toList()));
+        }
     }
 
     /** The PROD guard. A connection given by name uses its own label, as in the window; one given by addresses gets the labels of all saved connections to them. */

@@ -133,7 +133,7 @@ public final class ProcessLock implements AutoCloseable {
         private final String holder;
 
         private InUseException(Path journal, String holder) {
-            super("The operation is being carried out by " + holder + ": " + journal.getFileName());
+            super("The operation is open in " + holder + ". Continue or end it there: " + journal.getFileName());
             this.holder = holder;
         }
 

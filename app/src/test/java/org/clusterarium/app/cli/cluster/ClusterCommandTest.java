@@ -194,6 +194,29 @@ class ClusterCommandTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void aSavedConnectionOutlivesTheRemovalOfItsOnlySeed() throws IOException {
+        try (TestDeployment servers = TestDeployment.cluster(1, 1)) {
+            NodeAddress seed = servers.addresses().getLast();
+            saveProduction("shop", seed.withoutBus());
+
+            assertThat(execute(
+                            "cluster",
+                            "remove-node",
+                            "--connection",
+                            "shop",
+                            seed.hostAndPort(),
+                            "--yes",
+                            "--confirm",
+                            "shop"))
+                    .as(err.toString())
+                    .isZero();
+            execute("cluster", "check", "--connection", "shop");
+            assertThat(out.toString()).contains("16384 slots").doesNotContain("Outage");
+        }
+    }
+
     private void saveProduction(String name, NodeAddress... seeds) throws IOException {
         new SettingsFile(folder.resolve("settings.json"))
                 .save(new Settings(

@@ -231,6 +231,16 @@ class JoiningTest {
     }
 
     @Test
+    void thePlanSaysThatKeysCannotComeBackFromANewerNewcomer() {
+        TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_6_2, 1, 0);
+        started.add(cluster);
+
+        run("add-node", fresh().hostAndPort(), cluster.addresses().get(0).hostAndPort(), "--rebalance", "--dry-run");
+
+        assertThat(commands.said()).containsOnlyOnce("cannot read keys of the newer");
+    }
+
+    @Test
     void aReplicaKeepsItsMasterIfItCouldNotLogInToTheNextOne() {
         TestDeployment cluster = TestDeployment.cluster(2, 1);
         started.add(cluster);

@@ -34,6 +34,7 @@ class StalePlanTest {
             String seed = cluster.server(1).address().hostAndPort();
             String plan = save("cluster", "del-node", seed, id.value());
             replica.startAgain();
+            replica.awaitLoaded();
 
             assertRefused(plan, seed, "answers again, but this plan was made while it was down");
             assertThat(cluster.server(1).ask("CLUSTER", "NODES")).contains(id.value());
@@ -50,6 +51,7 @@ class StalePlanTest {
             String seed = cluster.server(1).address().hostAndPort();
             String plan = save("cluster", "fix", seed, "--with-unreachable-masters");
             owner.startAgain();
+            owner.awaitLoaded();
 
             assertRefused(plan, seed, "answers again, but this plan was made while it was down");
             assertThat(owner.send("DBSIZE")).isEqualTo(new NodeReply.Int(1));

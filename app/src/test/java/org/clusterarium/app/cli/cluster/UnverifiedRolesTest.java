@@ -239,6 +239,25 @@ class UnverifiedRolesTest {
         assertThat(commands.said()).doesNotContain("acknowledged");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6", "REDIS_6_2"})
+    void aCheckFindsMissingRightsOfSentinelsOnServersWithoutAclDryRun(TestServer version) {
+        TestDeployment pair = keep(TestDeployment.replicated(version, 1).withSentinels(version, 1));
+        String[] check = {"sentinel", "check", name(pair.sentinels().getFirst())};
+        pair.server(1).ask("ACL", "SETUSER", "default", "-slaveof");
+
+        Await.until(
+                "the Sentinel has subscribed",
+                30,
+                () -> pair.server(1).ask("CLIENT", "LIST", "TYPE", "pubsub").contains("sentinel-"));
+        commands.execute(check);
+        assertThat(commands.said()).contains("Would fail over: no", "+slaveof");
+
+        pair.server(1).ask("ACL", "SETUSER", "default", "+slaveof", "-config", "+config|get", "+config|rewrite");
+        commands.execute(check);
+        assertThat(commands.said()).contains("Would fail over: yes");
+    }
+
     /** Grants the right again afterwards, so that the rules do not show what has happened. */
     private static void connectWithSync(RedisProcess master, RedisProcess replica) {
         master.ask("ACL", "SETUSER", "default", "-psync");

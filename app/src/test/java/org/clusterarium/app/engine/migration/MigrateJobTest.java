@@ -154,6 +154,20 @@ class MigrateJobTest {
     }
 
     @Test
+    void thePreviewSaysWhichKeysOfTheTargetStay() throws Exception {
+        try (MigrationServers old = MigrationServers.single(TestServer.REDIS_7, "--databases", "1");
+                MigrationServers young = MigrationServers.single(TestServer.REDIS_7)) {
+            old.run("SET copied 1");
+            young.run("SET replaced 1; SELECT 3; SET a 1; SET b 1");
+            refused(old, young, "--yes --switch", "it has 1 key");
+
+            done(old, young, "--yes --switch --replace-target");
+            assertThat(commands.said()).contains("keeps its keys in database 3");
+            assertThat(young.content()).containsOnlyKeys("0 copied", "3 a", "3 b");
+        }
+    }
+
+    @Test
     void theOldSideKeepsWhatWasLeftOutAndReopensWithoutTheNewOne() throws Exception {
         try (MigrationServers old = MigrationServers.single(TestServer.REDIS_7);
                 MigrationServers young = MigrationServers.single(TestServer.REDIS_7, "--databases", "1")) {

@@ -262,6 +262,7 @@ class MigrationChecksTest {
             migrate(0, saving.address() + " NEW --finish --reopen", "in a file: " + saving.address(), "CONFIG REWRITE");
             saving.server(saving.seed()).kill();
             saving.server(saving.seed()).startAgain();
+            saving.server(saving.seed()).awaitLoaded();
             assertThat(saving.ask("SET", "a", 1).complaint()).startsWith("NOPERM");
             migrate(0, saving.address() + " --finish --reopen", "[OK]");
             saving.run("SET a 1");
@@ -303,6 +304,7 @@ class MigrationChecksTest {
             }
             saving.server(saving.seed()).kill();
             saving.server(saving.seed()).startAgain();
+            saving.server(saving.seed()).awaitLoaded();
 
             assertThat(saving.ask("GET", "later").text()).contains("1");
             saving.run("SET a 1");

@@ -66,8 +66,7 @@ class ProcessLockTest {
         try (JournalFile mine = JournalFile.reopen(journal)) {
             assertThat(Files.readString(mine.path())).isEqualTo("a line\n");
             assertThat(JournalFile.isInUse(journal)).isTrue();
-            assertThatThrownBy(() -> JournalFile.reopen(journal))
-                    .hasMessageContaining("is being carried out by this program");
+            assertThatThrownBy(() -> JournalFile.reopen(journal)).hasMessageContaining("is open in this program");
             assertThat(seenByAnotherProcess(journal))
                     .startsWith("process " + ProcessHandle.current().pid() + " of user ");
         }

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.survey;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,17 +9,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.AclRules;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.PromotionCheck;
 
 /**
- * Checks whether servers would accept the commands of the Sentinels that are connected to them. It uses ACL DRYRUN (since 7.0) and COMMAND INFO; neither changes
- * anything.
+ * Checks whether servers would accept the commands of the Sentinels that are connected to them. It uses ACL DRYRUN, ACL GETUSER and COMMAND INFO;
+ * none changes anything.
  */
 public final class SentinelTrials {
     /** The commands that a Sentinel sends to a monitored server, and in the transaction that promotes or reconfigures a server. */
@@ -81,12 +85,50 @@ public final class SentinelTrials {
     /** Returns the rights that the user lacks. Tries one ACL DRYRUN first, because the server logs each one that it denies. */
     private static CompletionStage<Set<String>> denied(
             ClusterGateway gateway, NodeAddress server, String user, List<String> rights) {
-        List<NodeCommand> questions =
-                rights.stream().map(right -> AclRights.dryRun(user, right)).toList();
-        return gateway.send(server, questions.getFirst())
+        return gateway.send(server, AclRights.dryRun(user, rights.getFirst()))
                 .thenCompose(first -> first instanceof NodeReply.Text
-                        ? gateway.sendAll(server, questions)
-                        : CompletableFuture.<List<NodeReply>>completedStage(List.of()))
+                        ? deniedByDryRun(gateway, server, user, rights)
+                        : deniedByRules(gateway, server, user, rights));
+    }
+
+    /** For servers before 7.0, which have neither ACL DRYRUN nor selectors. Newer servers give subcommands their own categories, so their rules are not read. */
+    private static CompletionStage<Set<String>> deniedByRules(
+            ClusterGateway gateway, NodeAddress server, String user, List<String> rights) {
+        Stream<String> commands = rights.stream().map(right -> right.split("\\|")[0]);
+        List<NodeCommand> questions = List.of(
+                NodeCommand.of("ACL", "GETUSER", user),
+                NodeCommand.of(
+                        Stream.concat(Stream.of("COMMAND", "INFO"), commands).toArray()));
+        return gateway.sendAll(server, questions).thenApply(replies -> {
+            Map<String, NodeReply> fields = replies.getFirst().fields();
+            List<NodeReply> descriptions = replies.getLast().items();
+            if (!fields.containsKey("commands")
+                    || fields.containsKey("selectors")
+                    || descriptions.size() != rights.size()) {
+                return Set.of();
+            }
+            AclRules rules = AclRules.of(fields.get("commands").text().orElse(""));
+            return IntStream.range(0, rights.size())
+                    .filter(i -> isDenied(rights.get(i), descriptions.get(i), rules))
+                    .mapToObj(rights::get)
+                    .collect(Collectors.toSet());
+        });
+    }
+
+    /** @param description of the right's command by COMMAND INFO; nil if the server has no such command, which is no denial */
+    private static boolean isDenied(String right, NodeReply description, AclRules rules) {
+        Set<String> names = new HashSet<>(AclRules.namesOf(description));
+        names.add(right);
+        return !description.items().isEmpty() && !rules.permits(names).orElse(true);
+    }
+
+    private static CompletionStage<Set<String>> deniedByDryRun(
+            ClusterGateway gateway, NodeAddress server, String user, List<String> rights) {
+        return gateway.sendAll(
+                        server,
+                        rights.stream()
+                                .map(right -> AclRights.dryRun(user, right))
+                                .toList())
                 .thenApply(verdicts -> {
                     Set<String> denied = new TreeSet<>();
                     for (int i = 0; i < verdicts.size(); i++) {

@@ -142,6 +142,12 @@ public final class MoveRisks {
                         move.source(), move.target(), String.join(", ", capabilities.replacedFunctions(move))))
                 .distinct()
                 .forEach(risks::add);
+        // the preview knows the versions of members only
+        plan.moves().stream()
+                .filter(move -> now.node(move.target()).isEmpty() && capabilities.isOneWay(move))
+                .map(move -> new Risk.KeysStay(move.source(), move.target()))
+                .distinct()
+                .forEach(risks::add);
         replicaWaitRisk(now).ifPresent(risks::add);
         addLockOutRisks(now);
         boolean areLoginsKnown = new LoginGuard(context.gateway(), plan, now).examineNewReplicas(risks);

@@ -17,6 +17,7 @@ import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationJournal;
 import org.clusterarium.model.operation.OperationJournal.JournalEntry;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 
 /**
  * The journal file of one operation, open for appending. While it is open, a lock keeps other processes from resuming the operation.
@@ -120,9 +121,18 @@ public final class JournalFile implements AutoCloseable {
         return name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
     }
 
-    /** Whether a process, this one included, is carrying the operation out. */
+    /** Whether a process, this one included, has the journal open. */
     public static boolean isInUse(Path path) {
         return holder(path).isPresent();
+    }
+
+    /** Whether a process has the journal open, and the operation has not failed. A window keeps a failed one open until its user decides. */
+    static boolean isUnderWay(Path path) {
+        try {
+            return isInUse(path) && read(path).state().phase() != OperationPhase.FAILED;
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /** Describes the process that is running the operation, so that the user can find it; empty if there is none. */

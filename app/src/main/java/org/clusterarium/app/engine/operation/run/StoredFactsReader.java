@@ -41,7 +41,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
      */
     public static List<OpenJournal> openJournals(OperationJournals journals, ClusterTopology nodes) throws IOException {
         return journals.unfinished(nodes).stream()
-                .map(journal -> new OpenJournal(String.valueOf(journal.getFileName()), JournalFile.isInUse(journal)))
+                .map(journal -> new OpenJournal(String.valueOf(journal.getFileName()), JournalFile.isUnderWay(journal)))
                 .toList();
     }
 

@@ -16,7 +16,9 @@ import org.clusterarium.model.operation.OperationJournal.JournalEntry;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,17 @@ class JournalFileTest {
             OperationJournal read = JournalFile.read(journal.path());
             assertThat(read.entries()).extracting(JournalEntry::timeMillis).containsExactly(1L, 2L, 3L, 4L);
             assertThat(read.state()).isNotNull();
+        }
+    }
+
+    @Test
+    void aFailedOperationIsNotUnderWayAlthoughItsJournalIsOpen() throws IOException {
+        try (JournalFile journal = journal()) {
+            journal.append(new OperationEvent.Begun(0), 1);
+            assertThat(JournalFile.isUnderWay(journal.path())).isTrue();
+
+            journal.append(new OperationEvent.Failed(0, Reason.of(PlanObstacle.NO_NODE_ANSWERS)), 2);
+            assertThat(JournalFile.isUnderWay(journal.path())).isFalse();
         }
     }
 
