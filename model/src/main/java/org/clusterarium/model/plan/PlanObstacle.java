@@ -301,7 +301,7 @@ public enum PlanObstacle {
     SENTINEL_PASSWORD_UNQUOTED(
             "Sentinel {0} does not answer. The password has spaces, and most Sentinels write it into their file without quotation marks. Add them in the line sentinel auth-pass, then start it again"),
     NOT_CAUGHT_UP(
-            "replica {0} does not catch up with its master. Clients of the master had to wait for it. If its offset never changes in INFO of the master, let it connect again with the rights to PSYNC and REPLCONF"),
+            "replica {0} does not catch up with its master. Clients of the master had to wait for it. If its offset never changes in INFO of the master, remove it, and add it again with the rights to PSYNC and REPLCONF"),
     STEPPED_DOWN("{0} has stepped down, so no server takes writes. REPLICAOF NO ONE makes it the master again"),
     SENTINEL_HANGS("Sentinel {0} does not answer. Restart it, or its failover can go on later and lose writes"),
     SENTINEL_REFUSES("Sentinel {0} refuses: {1}"),

@@ -159,12 +159,15 @@ public record PlanPreview(
                 true);
     }
 
-    /** Updates the checks of formats, key sizes and logins. Inspecting the slots also queries the formats of source and target. */
+    /** Updates the checks for which a survey lacks the facts. Inspecting the slots also queries the formats of source and target. */
     private Map<RiskCheck, Boolean> checksWith(MoveContents contents) {
         Map<RiskCheck, Boolean> all = new HashMap<>(checks);
         if (!moves.isEmpty()) {
             all.put(RiskCheck.FORMATS, contents.figures().keys().isPresent());
             all.put(RiskCheck.KEY_SIZES, contents.figures().bytes().isPresent());
+        }
+        if (contents.risks().stream().anyMatch(Risk.KeysStay.class::isInstance)) {
+            all.put(RiskCheck.UNDO, true);
         }
         all.replace(RiskCheck.REPLICA_LOGINS, contents.areLoginsKnown());
         return all;

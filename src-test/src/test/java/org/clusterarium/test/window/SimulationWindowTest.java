@@ -67,7 +67,7 @@ class SimulationWindowTest {
             Await.until("a replica was promoted", 30, () -> isPromoted(quick));
 
             window.press("show.futures");
-            window.awaitText("futures", "killed");
+            window.awaitText("futures", "terminated");
             press(window, "futures-compare-0");
             window.node("other-future");
             window.picture("simulation-compared");

@@ -128,6 +128,7 @@ final class FindingActions {
             when cluster.slotsOf(f.node()).isEmpty() -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.node()));
             case ReplicationFinding.ReplicaMissing _ -> openWizard(WizardKind.ADD_NODE, Optional.empty());
             case ReplicationFinding.ReplicaLacksKeys f -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.replica()));
+            case ReplicationFinding.ReplicaSendsNoAck f -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.replica()));
             case ReplicationFinding.ReplicaTooSmall _ -> configure("maxmemory");
             case ReplicationFinding.ReplicaNeedsReplicas _ -> configure("min-replicas-to-write");
             case ReplicationFinding.ReplicaDropsWrites _ -> configure("proto-max-bulk-len");

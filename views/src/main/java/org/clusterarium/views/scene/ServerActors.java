@@ -72,6 +72,8 @@ final class ServerActors {
                         .filter(node -> node.equals(it.replica())
                                 || snapshot.topology().mastersAbove(node).anyMatch(it.replica()::equals))
                         .forEach(node -> findingNotes.put(node, words.phrase(Token.WARN, "note.lacksKeys")));
+            case ReplicationFinding.ReplicaSendsNoAck it ->
+                findingNotes.put(it.replica(), words.phrase(Token.WARN, "note.noAck"));
             case MembershipFinding.SlowNode it ->
                 findingNotes.putIfAbsent(it.node(), words.phrase(Token.WARN, "note.slow"));
             default -> {}

@@ -62,7 +62,7 @@ class FuturesViewModelTest {
 
     @Test
     void theFirstDifferenceIsTheEarlierOfTwoEvents() {
-        assertThat(of(calm).difference()).contains("killed");
+        assertThat(of(calm).difference()).contains("terminated");
         assertThat(of(root).difference()).isEmpty();
         assertThat(of(calm).difference()).isEqualTo(of(late).difference());
     }

@@ -86,6 +86,7 @@ public record SettledCheck(
                 || finding instanceof MembershipFinding.BusPortClosed
                 || finding instanceof SlotFinding.SlotsClaimedTwice
                 || finding instanceof SlotFinding.KeysHidden
+                || finding instanceof ReplicationFinding.ReplicaSendsNoAck
                 || finding instanceof ReplicationFinding.ReplicaLinkDown;
     }
 }

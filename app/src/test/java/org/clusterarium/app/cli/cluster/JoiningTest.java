@@ -237,7 +237,9 @@ class JoiningTest {
 
         run("add-node", fresh().hostAndPort(), cluster.addresses().get(0).hostAndPort(), "--rebalance", "--dry-run");
 
-        assertThat(commands.said()).containsOnlyOnce("cannot read keys of the newer");
+        assertThat(commands.said())
+                .containsOnlyOnce("cannot read keys of the newer")
+                .doesNotContain("Not examined");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
@@ -218,11 +219,13 @@ class UnverifiedRolesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REDIS_7", "VALKEY_9"})
-    void aCheckNamesAReplicaThatHasConnectedWithoutPsyncUntilItsAdviceIsFollowed(TestServer version) {
-        TestDeployment cluster = keep(TestDeployment.cluster(version, 1, 1));
-        RedisProcess master = cluster.server(0);
-        RedisProcess replica = cluster.server(1);
+    @ValueSource(booleans = {true, false})
+    void aCheckNamesAReplicaThatHasConnectedWithoutPsyncAndItsAdviceGivesATrueCopy(boolean isCluster) {
+        TestDeployment servers =
+                keep(isCluster ? TestDeployment.cluster(1, 1) : TestDeployment.replicated(TestServer.VALKEY_9, 1));
+        RedisProcess master = servers.server(0);
+        RedisProcess replica = servers.server(1);
+        master.ask("INCRBY", "n", "9");
         connectWithSync(master, replica);
         Await.until(
                 "the master misses acknowledgements",
@@ -230,13 +233,25 @@ class UnverifiedRolesTest {
                 () -> master.ask("INFO").matches("(?s).*,lag=([5-9]|\\d\\d).*"));
 
         commands.execute("cluster", "check", name(master));
-        assertThat(commands.said()).containsPattern(name(replica) + ".* has acknowledged nothing");
+        assertThat(commands.said())
+                .containsPattern(name(replica) + ".* has acknowledged nothing")
+                .contains("Remove the replica");
 
-        replica.ask("CLIENT", "KILL", "TYPE", "master");
-        Await.until(
-                "the replica acknowledges", 30, () -> master.ask("INFO").matches("(?s).*state=online,offset=[1-9].*"));
+        String fullSyncs = fullSyncs(master);
+        assertThat(commands.execute("cluster", "remove-node", name(master), name(replica), "--yes"))
+                .as(commands.said())
+                .isZero();
+        replica.ask("FLUSHALL");
+        assertThat(commands.execute("cluster", "add-node", name(replica), name(master), "--replica", "--yes"))
+                .as(commands.said())
+                .isZero();
+        assertThat(fullSyncs(master)).isNotEqualTo(fullSyncs);
         commands.execute("cluster", "check", name(master));
         assertThat(commands.said()).doesNotContain("acknowledged");
+    }
+
+    private static String fullSyncs(RedisProcess master) {
+        return InfoReply.parse(master.ask("INFO")).text("sync_full").orElseThrow();
     }
 
     @ParameterizedTest
@@ -251,7 +266,7 @@ class UnverifiedRolesTest {
                 30,
                 () -> pair.server(1).ask("CLIENT", "LIST", "TYPE", "pubsub").contains("sentinel-"));
         commands.execute(check);
-        assertThat(commands.said()).contains("Would fail over: no", "+slaveof");
+        assertThat(commands.said()).contains("Would fail over: not to " + name(pair.server(1)), "+slaveof");
 
         pair.server(1).ask("ACL", "SETUSER", "default", "+slaveof", "-config", "+config|get", "+config|rewrite");
         commands.execute(check);

@@ -33,6 +33,9 @@ final class RemoteAssembler {
     /** Replicas that answer, but that their master does not list. */
     private final Set<NodeAddress> unlisted = ConcurrentHashMap.newKeySet();
 
+    /** Where nodes were last seen alone beside their cluster. */
+    private final Set<NodeAddress> leftCluster = ConcurrentHashMap.newKeySet();
+
     private final NodeTroubles troubles;
     private volatile AddressMap saved;
     private final Consumer<AddressMap> onRoutesChanged;
@@ -113,13 +116,31 @@ final class RemoteAssembler {
                 replica -> troubles.now().stream()
                         .anyMatch(trouble -> trouble.kind().isUnreached() && isAt(trouble, replica)));
         List<NodeObservation> own =
-                MemberViews.withoutRemoved(MemberViews.withoutStrangers(removed.filter(answers), seeds, members));
+                withoutLoneNodes(MemberViews.withoutStrangers(removed.filter(answers), seeds, members));
         forgotten.update(own, sentinels);
         replication.confirm(sentinels.servers());
         replication.hide(removed.all());
         List<NodeObservation> seen = replication.assembleWithout(own, nonMembers());
         learnRoutesFrom(seen);
         return NodeObservation.inGroups(seen, sentinels);
+    }
+
+    private List<NodeObservation> withoutLoneNodes(List<NodeObservation> answers) {
+        List<NodeObservation> kept = MemberViews.withoutRemoved(answers);
+        Set<NodeAddress> keptAt = kept.stream().map(NodeObservation::address).collect(Collectors.toSet());
+        for (NodeObservation answer : answers) {
+            if (!keptAt.contains(answer.address())) {
+                leftCluster.add(answer.address().withoutBus());
+            } else if (answer.view().nodes().size() > 1) {
+                leftCluster.remove(answer.address().withoutBus());
+            }
+        }
+        return kept;
+    }
+
+    /** Whether this reachable address leads to a server that the user has removed, or to a node that has left its cluster. */
+    boolean hasLeft(NodeAddress address) {
+        return removed.isAt(address) || leftCluster.contains(address.withoutBus());
     }
 
     private List<NodeAddress> nonMembers() {

@@ -325,7 +325,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                         assembler.known().reachable(node.id(), node.address()).withoutBus())
                 .toList();
         return settings.withLastKnown(reached.isEmpty() ? settings.lastKnown() : reached)
-                .without(assembler.removed()::isAt);
+                .without(assembler::hasLeft);
     }
 
     @Override

@@ -29,6 +29,27 @@ import org.junit.jupiter.api.Test;
 
 class RemoteSessionTest {
     @Test
+    void aSeedThatHasLeftItsClusterIsNotRemembered() {
+        try (TestDeployment cluster = TestDeployment.cluster(1, 2)) {
+            NodeAddress seed = cluster.server(2).address().withoutBus();
+            try (RemoteSession session = open(ConnectionSettings.to("test", List.of(seed)), SecretSupplier.NONE)) {
+                Await.until("three nodes answer", () -> reachable(session) == 3);
+                assertThat(session.settingsToRemember().seeds()).containsExactly(seed);
+
+                String id = cluster.server(2).ask("CLUSTER", "MYID");
+                cluster.send(0, "CLUSTER", "FORGET", id);
+                cluster.send(1, "CLUSTER", "FORGET", id);
+                cluster.send(2, "CLUSTER", "RESET");
+
+                Await.until(
+                        "the members are the seeds",
+                        () -> session.settingsToRemember().seeds().size() == 2);
+                assertThat(session.settingsToRemember().seeds()).doesNotContain(seed);
+            }
+        }
+    }
+
+    @Test
     void aClusterIsFoundThroughOneLivingSeedAndSurvivesItsDeath() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-require-full-coverage", "no")) {
             NodeAddress dead = NodeAddress.of("127.0.0.1", FreePorts.next(1));
