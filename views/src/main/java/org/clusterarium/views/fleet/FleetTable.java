@@ -152,7 +152,7 @@ final class FleetTable extends TableView<FleetRow> {
             Pill.setTone(icon, mark.tone());
             Pill.setTone(name, mark.tone());
         }
-        HBox line = new HBox(icon, lines(name, Parts.label(words.since(row), "fleet-second")));
+        HBox line = new HBox(icon, lines(name, Parts.label(words.sinceInBrief(row), "fleet-second")));
         line.getStyleClass().add("fleet-line");
         return line;
     }

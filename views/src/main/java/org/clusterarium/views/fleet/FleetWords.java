@@ -155,11 +155,20 @@ final class FleetWords {
 
     /** Returns since when the deployment has been in its state, as far as observed. */
     String since(FleetRow row) {
+        return since(row, "sinceOrEarlier");
+    }
+
+    /** Like {@link #since(FleetRow)}, but short enough for a cell. */
+    String sinceInBrief(FleetRow row) {
+        return since(row, "sinceOrEarlier.brief");
+    }
+
+    private String since(FleetRow row, String unsureKey) {
         return row.status()
                 // the risk may have begun long before the loss
                 .filter(any -> !row.hasLostKeys())
                 .map(status -> texts.get(
-                        status.mayBeOlder() && status.state() != HealthState.HEALTHY ? "sinceOrEarlier" : "since",
+                        status.mayBeOlder() && status.state() != HealthState.HEALTHY ? unsureKey : "since",
                         time(status.sinceMicros(), status.snapshot().timeMicros())))
                 .orElse("");
     }
