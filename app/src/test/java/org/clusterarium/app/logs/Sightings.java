@@ -30,7 +30,11 @@ final class Sightings {
     Sightings(Timeline timeline, long fromMicros) {
         rounds = timeline.snapshots(fromMicros - 2_000_000, Long.MAX_VALUE);
         this.fromMicros = fromMicros;
-        events = timeline.events(fromMicros, Long.MAX_VALUE);
+        // a silence is dated to its first unanswered question, which can be under way when the server is killed
+        events = timeline.events(fromMicros - TOLERANCE_MICROS, Long.MAX_VALUE).stream()
+                .filter(event -> event.timeMicros() >= fromMicros
+                        || event instanceof TraceEvent.Answering change && !change.answers())
+                .toList();
     }
 
     /** Differences between the recording and what was read, in words; none if both have the same events at the same times. */
