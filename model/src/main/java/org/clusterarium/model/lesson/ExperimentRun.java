@@ -71,7 +71,7 @@ public final class ExperimentRun {
             OptionalLong lost,
             long allSlotsMicros,
             boolean isClusterDown) {
-        /** Whether all slots refused writes for the whole outage. Slots fail and recover within a second of each other. */
+        /** Whether all slots refused writes for the whole outage. A chosen margin of one second lets slots fail and recover one after the other. */
         public boolean affectsAllSlots() {
             return allSlotsMicros >= Math.max(outageMicros / 2, outageMicros - TimeUnit.SECONDS.toMicros(1));
         }

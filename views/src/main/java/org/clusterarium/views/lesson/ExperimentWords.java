@@ -20,7 +20,7 @@ import org.clusterarium.views.words.Quantities;
 public final class ExperimentWords {
     /** A shorter outage would be shown as 0.0 s. The number of refused writes says more. */
     private static final long SHORTEST_OUTAGE_MICROS = 50_000;
-    /** Every failover stops all slots for a shorter time. */
+    /** A chosen limit. An ordinary failover also stops all slots for a moment, which needs no sentence. */
     private static final long SHORTEST_TOTAL_OUTAGE_MICROS = 1_000_000;
 
     private final Messages texts;
