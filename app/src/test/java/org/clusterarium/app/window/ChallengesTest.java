@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Challenge.Verdict;
+import org.clusterarium.model.lesson.Condition;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.watch.Origin;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -100,6 +101,10 @@ class ChallengesTest {
         assertThat(new ChallengeWords(Locale.ENGLISH).verdict(verdict, NodeNames.of(lab.latest())))
                 .startsWith("Not solved yet.")
                 .endsWith("No acknowledged write was lost.");
+        assertThat(Condition.WRITES_LOST.holds(lab.timeline(), 0, now)).isTrue();
+        assertThat(Condition.WRITES_LOST.holds(lab.timeline(), now, now))
+                .as("for the next experiment")
+                .isFalse();
     }
 
     @Test

@@ -74,6 +74,15 @@ public sealed interface SentinelFinding extends Finding {
     @WireName("SentinelRightsMissing")
     record RightsMissing(String master, NodeId server, String user, String rights) implements SentinelFinding {}
 
+    /** Servers do not tell this program's user whether the Sentinels have the rights for a failover. */
+    @Judgement(area = Area.SENTINELS, state = HealthState.HEALTHY, remedy = Remedy.DECIDE)
+    @WireName("SentinelRightsHidden")
+    record RightsHidden(String master, List<NodeId> servers) implements SentinelFinding {
+        public RightsHidden {
+            servers = List.copyOf(servers);
+        }
+    }
+
     /** Servers do not know commands that Sentinels send, at least not by their usual names. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("SentinelCommandsRenamed")

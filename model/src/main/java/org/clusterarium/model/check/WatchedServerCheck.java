@@ -166,11 +166,15 @@ final class WatchedServerCheck {
     /** Finds servers that would refuse the Sentinels' failover commands because of missing rights or renamed commands. */
     private void checkFailoverCommands() {
         Map<String, List<NodeId>> renamed = new TreeMap<>();
+        List<NodeId> hiding = new ArrayList<>();
         for (NodeAddress address : master.servers()) {
             NodeId server = AddressId.of(address);
             PromotionCheck trial = reports.trials().getOrDefault(server, PromotionCheck.FINE);
             if (!trial.denied().isEmpty()) {
                 findings.add(new SentinelFinding.RightsMissing(name, server, trial.user(), trial.grant()));
+            }
+            if (trial.hidesRights()) {
+                hiding.add(server);
             }
             if (!trial.missing().isEmpty()) {
                 String commands = trial.missing().stream().sorted().collect(Collectors.joining(", "));
@@ -178,6 +182,9 @@ final class WatchedServerCheck {
             }
         }
         renamed.forEach((commands, where) -> findings.add(new SentinelFinding.CommandsRenamed(name, where, commands)));
+        if (!hiding.isEmpty()) {
+            findings.add(new SentinelFinding.RightsHidden(name, hiding));
+        }
     }
 
     private static NodeId idOf(InstanceReport server) {

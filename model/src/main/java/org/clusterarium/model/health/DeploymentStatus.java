@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.incident.Incident;
 
 /**
@@ -16,7 +17,7 @@ import org.clusterarium.model.incident.Incident;
  * @param snapshot the snapshot that was judged
  * @param day the last 24 hours
  * @param incidents recent incidents seen by this program, the oldest first
- * @param recorded incidents from the history, the oldest first: those of the last 24 hours, and at least the last one
+ * @param recorded what the history has held at its last reading
  * @param masters the status of each master, under its own name, if Sentinels monitor several; otherwise empty
  */
 public record DeploymentStatus(
@@ -28,7 +29,7 @@ public record DeploymentStatus(
         Figures figures,
         List<DayLog.Slice> day,
         List<Incident> incidents,
-        List<Incident> recorded,
+        RecordedDay recorded,
         List<DeploymentStatus> masters) {
     /** Incidents seen by two processes count as the same if their starts differ by at most this many microseconds. */
     public static final long SAME_START_MICROS = 3_000_000;
@@ -42,16 +43,16 @@ public record DeploymentStatus(
             Figures figures,
             List<DayLog.Slice> day,
             List<Incident> incidents,
-            List<Incident> recorded) {
+            RecordedDay recorded) {
         this(name, verdict, sinceMicros, false, snapshot, figures, day, incidents, recorded, List.of());
     }
 
-    /** Returns observed and recorded incidents without duplicates, the oldest first. */
+    /** Returns observed and recorded incidents without duplicates and without the planned states of operations, the oldest first. */
     public List<Incident> knownIncidents() {
-        Stream<Incident> others = recorded.stream()
+        Stream<Incident> others = recorded.incidents().stream()
                 .filter(one -> incidents.stream()
                         .noneMatch(own -> Math.abs(own.startMicros() - one.startMicros()) <= SAME_START_MICROS));
-        return Stream.concat(others, incidents.stream())
+        return Stream.concat(others, Chronicle.unplanned(incidents, recorded.operations()).stream())
                 .sorted(Comparator.comparingLong(Incident::startMicros))
                 .toList();
     }

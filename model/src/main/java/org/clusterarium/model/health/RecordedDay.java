@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.history.Change;
+import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
@@ -16,51 +18,70 @@ import org.clusterarium.model.topology.NodeId;
  *
  * @param slices of the last 24 hours, in order of time
  * @param incidents of these hours, or else the last one of the year; the oldest first
+ * @param operations up to the time of reading; a state through which one has passed is no incident
  * @param masters the recorded day of each master by its name, if Sentinels monitor several
  */
-public record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents, Map<String, RecordedDay> masters) {
-    public static final RecordedDay NONE = new RecordedDay(List.of(), List.of(), Map.of());
+public record RecordedDay(
+        List<DayLog.Slice> slices,
+        List<Incident> incidents,
+        List<Change.Operated> operations,
+        Map<String, RecordedDay> masters) {
+    public static final RecordedDay NONE = new RecordedDay(List.of(), List.of(), List.of(), Map.of());
 
     /** Reads the last day from the history. Do not call it on the UI thread. */
     public static RecordedDay read(History history, String name, DeploymentSnapshot now) throws IOException {
         long to = windowEnd(now.timeMicros());
-        List<Incident> incidents = history.incidents(name, 0, now.timeMicros());
+        List<Incident> stored = history.incidents(name, 0, now.timeMicros());
+        List<Change.Operated> operations = operations(history, name, stored, now.timeMicros());
+        List<Incident> incidents = Chronicle.unplanned(stored, operations);
         Map<NodeId, List<Point>> commands = history.points(name, Metric.COMMANDS, windowStart(to), to);
         Map<String, RecordedDay> masters = new HashMap<>();
         for (MasterScope scope : MasterScope.of(now)) {
-            masters.put(scope.name(), of(scope.narrow(now), commands, scope.narrow(incidents), Map.of()));
+            masters.put(
+                    scope.name(),
+                    of(to, ofMasters(scope.narrow(now), commands), scope.narrow(incidents), operations, Map.of()));
         }
-        return of(now, commands, incidents, masters);
+        return of(to, ofMasters(now, commands), incidents, operations, masters);
     }
 
     /** Reads the last day before any server has answered, so the slices include the commands of replicas. Do not call it on the UI thread. */
     public static RecordedDay read(History history, String name, long nowMicros) throws IOException {
         long to = windowEnd(nowMicros);
+        List<Incident> stored = history.incidents(name, 0, nowMicros);
+        List<Change.Operated> operations = operations(history, name, stored, nowMicros);
         return of(
                 to,
                 List.copyOf(history.points(name, Metric.COMMANDS, windowStart(to), to)
                         .values()),
-                history.incidents(name, 0, nowMicros),
+                Chronicle.unplanned(stored, operations),
+                operations,
                 Map.of());
     }
 
-    private static RecordedDay of(
-            DeploymentSnapshot now,
-            Map<NodeId, List<Point>> commands,
-            List<Incident> incidents,
-            Map<String, RecordedDay> masters) {
-        List<List<Point>> commandsByServer = now.topology().masters().stream()
+    /** Leaves out operations from before the incidents and the last day, because each takes the reading of a journal. */
+    private static List<Change.Operated> operations(
+            History history, String name, List<Incident> incidents, long nowMicros) throws IOException {
+        long from = incidents.stream().mapToLong(Incident::startMicros).reduce(windowStart(nowMicros), Math::min);
+        return history.operations(name, from, nowMicros);
+    }
+
+    private static List<List<Point>> ofMasters(DeploymentSnapshot now, Map<NodeId, List<Point>> commands) {
+        return now.topology().masters().stream()
                 .map(master -> commands.getOrDefault(master.id(), List.of()))
                 .toList();
-        return of(windowEnd(now.timeMicros()), commandsByServer, incidents, masters);
     }
 
     private static RecordedDay of(
-            long to, List<List<Point>> commandsByServer, List<Incident> incidents, Map<String, RecordedDay> masters) {
+            long to,
+            List<List<Point>> commandsByServer,
+            List<Incident> incidents,
+            List<Change.Operated> operations,
+            Map<String, RecordedDay> masters) {
         return new RecordedDay(
                 DayLog.recorded(
                         windowStart(to), Point.sum(commandsByServer, windowStart(to), to, DayLog.SLICES), incidents),
                 recent(incidents, to),
+                operations,
                 masters);
     }
 

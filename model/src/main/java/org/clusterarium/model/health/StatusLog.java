@@ -72,7 +72,7 @@ public final class StatusLog {
 
     private long brokenMoveSinceMicros;
 
-    private List<Incident> recorded = List.of();
+    private RecordedDay recorded = RecordedDay.NONE;
 
     /** The nodes that have answered during the first checks. */
     private final Set<NodeId> answeredNodes = new HashSet<>();
@@ -80,7 +80,7 @@ public final class StatusLog {
     /** Adds the slices and incidents recorded in the history. */
     public void remember(RecordedDay past) {
         day.remember(past.slices());
-        recorded = past.incidents();
+        recorded = past;
         past.masters().forEach((name, own) -> master(name).remember(own));
     }
 

@@ -79,11 +79,17 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 .forEach(changes::add);
         changes.sort(Comparator.comparingLong(Change::timeMicros).reversed());
         return new Chronicle(
-                incidents.stream()
-                        .filter(incident -> operations.stream().noneMatch(operation -> isPartOf(operation, incident)))
+                unplanned(incidents, operations).stream()
                         .map(incident -> withOperations(incident, operations))
                         .toList(),
                 changes);
+    }
+
+    /** Returns the incidents without those that are only a state through which one of the operations has passed. Keeps their order. */
+    public static List<Incident> unplanned(List<Incident> incidents, List<Change.Operated> operations) {
+        return incidents.stream()
+                .filter(incident -> operations.stream().noneMatch(operation -> isPartOf(operation, incident)))
+                .toList();
     }
 
     private static List<Change> seenChanges(History history, String deployment, long fromMicros, long toMicros)

@@ -34,14 +34,7 @@ public record Challenge(OptionalInt moves, List<String> allowed, List<Check> che
     private static final String REPLICATE = "replicate";
 
     /** The simulator does the steps, lets the lab come to rest, and then expects the condition. */
-    public record Check(Experiment steps, Condition expected) {
-        /** Whether the condition holds at {@code nowMicros}. What has happened before {@code sinceMicros} does not count. */
-        public boolean isMet(Timeline run, long sinceMicros, long nowMicros) {
-            return expected == Condition.WRITES_LOST
-                    ? lostWrites(run, sinceMicros, nowMicros).orElse(0) > 0
-                    : expected.holds(run, sinceMicros, nowMicros);
-        }
-    }
+    public record Check(Experiment steps, Condition expected) {}
 
     /** The acknowledged writes that were lost between two moments. Empty if the client has not counted them at the second one. */
     public static OptionalLong lostWrites(Timeline run, long sinceMicros, long nowMicros) {

@@ -38,8 +38,8 @@ public enum Condition {
     TWO_MASTERS(
             "two masters",
             sight -> sight.says(Question.ONE_MASTER, Answer.NO) || sight.says(Question.SOLE_MASTER, Answer.NO)),
-    /** The client has looked for its acknowledged writes, and some are gone. */
-    WRITES_LOST("writes lost", sight -> sight.says(Question.WRITES_KEPT, Answer.NO)),
+    /** The client has looked for its acknowledged writes, and more are gone than at the start. */
+    WRITES_LOST("writes lost", LabState::hasLostWrites),
     /** Every server knows all others. */
     MET("met", sight -> sight.now().knowEachOther()),
     /** Every node that answers says {@code cluster_state:fail}. */
@@ -112,6 +112,10 @@ public enum Condition {
         boolean published(String channel) {
             return happened(event -> event instanceof TraceEvent.SentinelPublished it
                     && it.event().equals(channel));
+        }
+
+        boolean hasLostWrites() {
+            return Challenge.lostWrites(timeline, sinceMicros, nowMicros).orElse(0) > 0;
         }
 
         boolean hasUnlinkedReplica() {

@@ -219,7 +219,9 @@ public final class ExperimentRun {
 
     private boolean holds(Condition condition, DeploymentSnapshot now, Timeline timeline, long nowMicros) {
         boolean isFresh = now.timeMicros() >= lastActionMicros + STALE_MICROS;
-        boolean holds = isFresh && condition.holds(timeline, lastActionMicros, nowMicros);
+        // the client can count a loss before a later step, such as a command that shows it
+        long sinceMicros = condition == Condition.WRITES_LOST ? startMicros : lastActionMicros;
+        boolean holds = isFresh && condition.holds(timeline, sinceMicros, nowMicros);
         if (!holds) {
             holdsSinceMicros = Long.MAX_VALUE;
             return false;

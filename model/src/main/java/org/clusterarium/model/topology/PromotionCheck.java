@@ -10,8 +10,10 @@ import java.util.stream.Collectors;
  * @param denied permissions that this user lacks, named as in ACL rules
  * @param missing commands that the server does not have under their usual names
  * @param isEmpty whether it is a replica without keys and without a link, while its master has keys
+ * @param hidesRights whether the server refuses to tell who the Sentinels' user is, or what it may do
  */
-public record PromotionCheck(String user, Set<String> denied, Set<String> missing, boolean isEmpty) {
+public record PromotionCheck(
+        String user, Set<String> denied, Set<String> missing, boolean isEmpty, boolean hidesRights) {
     /** Nothing was found that would hinder a Sentinel, or the server could not be asked. */
     public static final PromotionCheck FINE = new PromotionCheck("", Set.of(), Set.of(), false);
 
@@ -20,6 +22,11 @@ public record PromotionCheck(String user, Set<String> denied, Set<String> missin
     public PromotionCheck {
         denied = Set.copyOf(denied);
         missing = Set.copyOf(missing);
+    }
+
+    /** The result at a server that hides no rights. */
+    public PromotionCheck(String user, Set<String> denied, Set<String> missing, boolean isEmpty) {
+        this(user, denied, missing, isEmpty, false);
     }
 
     /** Whether the denied rights keep the server from becoming the master. Without MULTI, it runs each command alone, so SLAVEOF does not fail with the others. */

@@ -54,7 +54,7 @@ class HealthTest {
             HealthState.HEALTHY,
             """
             EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved SettingsHidden OutsiderCopies ReplicaBesideMaster
-            ReplicasShareHost SlotsUneven ProviderFailsOver OtherProduct
+            ReplicasShareHost SlotsUneven ProviderFailsOver OtherProduct SentinelRightsHidden
             """);
 
     @Test

@@ -44,7 +44,7 @@ class NotificationPolicyTest {
                         Figures.of(now, Optional.empty()),
                         List.of(),
                         List.of(incidents),
-                        List.of()))
+                        RecordedDay.NONE))
                 .stream()
                 .map(news -> news.kind() + " " + news.state())
                 .toList();

@@ -40,7 +40,7 @@ public final class ChallengeJudge {
                     check.steps(),
                     future,
                     TimeUnit.MILLISECONDS.toMicros(scenario.stage().recoveryMillis()));
-            if (!check.isMet(future.timeline(), sinceMicros, future.nowMicros())) {
+            if (!check.expected().holds(future.timeline(), sinceMicros, future.nowMicros())) {
                 return new Verdict.Missed(check, future.timeline(), sinceMicros);
             } else if (!checks.hasNext()) {
                 return new Verdict.Solved(check, future.timeline(), sinceMicros);

@@ -72,7 +72,11 @@ class SentinelFindingsTest {
 
             group.server(2, "ACL", "SETUSER", "default", "-slaveof");
             assertThat(doctor.findings(1)).containsExactly("SentinelRightsMissing");
-            group.server(2, "ACL", "SETUSER", "default", "+slaveof");
+            group.server(2, "ACL", "SETUSER", "default", "-acl|dryrun");
+            assertThat(doctor.findings(1)).containsExactly("SentinelRightsHidden");
+            group.server(2, "ACL", "SETUSER", "default", "+acl|dryrun", "-client|list");
+            assertThat(doctor.findings(1)).containsExactly("SentinelRightsHidden");
+            group.server(2, "ACL", "SETUSER", "default", "+client|list", "+slaveof");
 
             // Sentinels hear of each other through the servers
             for (int host = 1; host <= 3; host++) {

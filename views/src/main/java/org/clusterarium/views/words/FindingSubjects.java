@@ -60,6 +60,7 @@ public final class FindingSubjects {
             case SentinelFinding.ReplicaDown f -> List.of(f.replica());
             case SentinelFinding.WithoutData f -> List.of(f.replica());
             case SentinelFinding.RightsMissing f -> List.of(f.server());
+            case SentinelFinding.RightsHidden f -> f.servers();
             case SentinelFinding.CommandsRenamed f -> f.servers();
             case SentinelFinding.NoFitReplica f -> f.replicas();
             case SentinelFinding.Disagree f -> f.servers();

@@ -64,7 +64,7 @@ class FleetViewModelTest {
                 Figures.of(now, Optional.empty()),
                 List.of(),
                 List.of(),
-                recorded);
+                new RecordedDay(List.of(), recorded, List.of(), Map.of()));
     }
 
     private void see(HealthState ofShop, HealthState ofLab) {
@@ -178,7 +178,8 @@ class FleetViewModelTest {
         Incident outage = incident(shop.nowMicros() - 6 * 3_600 * SECOND, HealthState.OUTAGE);
 
         starting.showHistory(
-                Map.of("shop", new RecordedDay(List.of(), List.of(old, outage), Map.of())), shop.nowMicros());
+                Map.of("shop", new RecordedDay(List.of(), List.of(old, outage), List.of(), Map.of())),
+                shop.nowMicros());
 
         assertThat(FleetIncident.ofLastDay(starting.rows().get())).containsExactly(new FleetIncident("shop", outage));
         assertThat(words.headline(starting.rows().get())).isEqualTo("Connecting…");
@@ -236,7 +237,7 @@ class FleetViewModelTest {
 
             @Override
             public Map<String, RecordedDay> recorded() {
-                return Map.of("shop", new RecordedDay(slices, incidents, Map.of()));
+                return Map.of("shop", new RecordedDay(slices, incidents, List.of(), Map.of()));
             }
         });
         fleet.refresh();
@@ -258,7 +259,16 @@ class FleetViewModelTest {
 
     private static DeploymentStatus named(String name, DeploymentStatus of, List<DeploymentStatus> masters) {
         return new DeploymentStatus(
-                name, of.verdict(), 0, false, of.snapshot(), of.figures(), List.of(), List.of(), List.of(), masters);
+                name,
+                of.verdict(),
+                0,
+                false,
+                of.snapshot(),
+                of.figures(),
+                List.of(),
+                List.of(),
+                RecordedDay.NONE,
+                masters);
     }
 
     private static Incident incident(long start, HealthState worst) {

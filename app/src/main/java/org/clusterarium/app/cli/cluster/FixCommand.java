@@ -12,6 +12,7 @@ import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
+import org.clusterarium.app.engine.session.SettledCheck;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
@@ -143,29 +144,32 @@ public final class FixCommand extends OperationCommand.Throttled {
         if (exit == 0 && !dryRun && !planned.plan().isEmpty() && !console.json()) {
             planned.notes().forEach(note -> console.println("[NOTE] Still to do: " + note));
         }
-        if (planned.plan().isEmpty() && planned.notes().isEmpty()) {
-            return reportOtherProblems(planned.survey()) ? 1 : exit;
+        if (exit != 0 || !planned.notes().isEmpty()) {
+            return planned.notes().isEmpty() ? exit : 1;
         }
-        return planned.notes().isEmpty() ? exit : 1;
+        List<Finding> others = otherProblems(session, planned);
+        report(others, planned.survey());
+        return others.stream().anyMatch(finding -> finding.state() == HealthState.OUTAGE) ? 1 : 0;
     }
 
-    /**
-     * "Nothing to do" alone would sound like a healthy cluster. No plan repairs a replica's link or a master that refuses writes.
-     *
-     * @return whether one of the problems is an outage
-     */
-    private boolean reportOtherProblems(ClusterSurvey survey) {
-        FindingWords words = FindingWords.ofAddresses(survey.picture().topology(), Locale.ENGLISH);
-        List<Finding> others = HealthCheck.check(survey.observation()).stream()
+    /** "Nothing to do" or "Done" alone would sound like a healthy cluster. No plan repairs a replica's link or a master that refuses writes. */
+    private List<Finding> otherProblems(Session session, PreviewedPlan planned) {
+        if (!planned.plan().isEmpty()) {
+            return dryRun ? List.of() : SettledCheck.lastingOutage(session);
+        }
+        return HealthCheck.check(planned.survey().observation()).stream()
                 .filter(finding -> finding.state() == HealthState.OUTAGE
                         || finding instanceof ReplicationFinding && finding.state() == HealthState.AT_RISK)
                 .toList();
+    }
+
+    private void report(List<Finding> others, ClusterSurvey survey) {
+        FindingWords words = FindingWords.ofAddresses(survey.picture().topology(), Locale.ENGLISH);
         if (!others.isEmpty() && !console.json()) {
             words.describeGrouped(others)
                     .values()
                     .forEach(problem -> console.println("[NOTE] Not repaired here: " + problem));
             console.println("cluster check tells what helps.");
         }
-        return others.stream().anyMatch(finding -> finding.state() == HealthState.OUTAGE);
     }
 }

@@ -29,6 +29,7 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.plan.ReplicatePlanner;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -182,7 +183,7 @@ public final class NodeCommands {
             return exit;
         }
 
-        private void dropSeed(Session session, ClusterTopology before) throws IOException {
+        private void dropSeed(Session session, ClusterTopology before) {
             ClusterNode removed =
                     before.node(session.node(words.getLast(), before)).orElseThrow();
             Function<ClusterNode, NodeAddress> reachable = node -> session.gateway()
@@ -193,10 +194,14 @@ public final class NodeCommands {
                     .filter(node -> node.isUsable() && !node.equals(removed))
                     .map(reachable)
                     .toList();
-            environment.dropSeed(
-                    reachable.apply(removed),
-                    remaining,
-                    environment.settings(servers()).ssh());
+            try {
+                environment.dropSeed(
+                        reachable.apply(removed),
+                        remaining,
+                        environment.settings(servers()).ssh());
+            } catch (IOException e) {
+                console.warn("the node is removed, but a saved connection still names it: " + Failures.message(e));
+            }
         }
     }
 

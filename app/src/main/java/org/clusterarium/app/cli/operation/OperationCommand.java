@@ -203,7 +203,7 @@ public abstract class OperationCommand extends ServerCommand {
                 session,
                 dryRun || !yes || isQuick
                         ? planned.measured(context(session), console)
-                        : planned.withPaceRisk(context(session)));
+                        : planned.withoutScan(context(session)));
     }
 
     /** @param needsServers false if it is enough that Sentinels answer */

@@ -83,13 +83,9 @@ public record PreviewedPlan(
         return with(MoveRisks.of(context, plan, topology(), new KeyProgress(console)));
     }
 
-    /** Returns a copy that only checks the risk that the chosen pace cannot be enforced. Used when the user skips the preview. */
-    PreviewedPlan withPaceRisk(OperationContext context) {
-        if (!pace.isLimited() || plan.moves().isEmpty()) {
-            return this;
-        }
-        return with(MoveContents.ofRisks(
-                MoveRisks.ofPace(context, plan, topology()).stream().toList()));
+    /** Returns a copy with the risks that need no scan of keys. Used when the user skips the preview. */
+    PreviewedPlan withoutScan(OperationContext context) {
+        return with(MoveContents.ofRisks(MoveRisks.withoutScan(context, plan, topology(), pace.isLimited())));
     }
 
     /** Refuses the plan if a later survey shows a harm or a loss of keys that this preview did not. */

@@ -4,6 +4,7 @@ import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,16 @@ public final class HostResolver {
     public Map<NodeId, String> hostsOf(ClusterTopology servers, SentinelReports sentinels) {
         Map<NodeId, NodeAddress> members = HostAliases.members(servers, sentinels);
         return aliases(members.values()).hostsOf(members);
+    }
+
+    /** Whether both addresses have the same port, and the same host or a common IP address. */
+    public boolean leadsTo(NodeAddress one, NodeAddress other) {
+        if (one.port() != other.port() || one.host().equals(other.host())) {
+            return one.port() == other.port();
+        }
+        Map<String, List<String>> known = resolve(Set.of(one.host(), other.host()));
+        return !Collections.disjoint(
+                known.getOrDefault(one.host(), List.of()), known.getOrDefault(other.host(), List.of()));
     }
 
     HostAliases aliases(Collection<NodeAddress> members) {

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.clusterarium.app.engine.connect.AuditLog;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
+import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.SshTunnel;
@@ -111,7 +113,12 @@ public record Environment(
      * @param remaining become the seeds of a connection that has no other
      */
     public void dropSeed(NodeAddress removed, List<NodeAddress> remaining, SshSettings ssh) throws IOException {
-        Predicate<NodeAddress> isRemoved = seed -> seed.hostAndPort().equals(removed.hostAndPort());
+        BiPredicate<NodeAddress, NodeAddress> leadsTo = ssh.enabled()
+                ? (seed, server) -> seed.hostAndPort().equals(server.hostAndPort())
+                : new HostResolver()::leadsTo;
+        // the name of a service has the addresses of several servers, and stays useful
+        Predicate<NodeAddress> isRemoved =
+                seed -> leadsTo.test(seed, removed) && remaining.stream().noneMatch(other -> leadsTo.test(seed, other));
         UnaryOperator<ConnectionSettings> drop =
                 one -> one.ssh().equals(ssh) && one.seeds().stream().anyMatch(isRemoved)
                         ? one.withLastKnown(remaining).without(isRemoved)

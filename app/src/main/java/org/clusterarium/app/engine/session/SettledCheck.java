@@ -30,6 +30,17 @@ public record SettledCheck(
     /** Sentinels need this long to find each other after a failover or a start. */
     private static final long SENTINELS_SETTLING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A master keeps its cluster down for up to 5 s after the cause has gone ({@code cluster.c}, CLUSTER_MAX_REJOIN_DELAY). */
+    private static final long REJOIN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Returns the findings of an outage that has not ended by itself a few seconds after a change. */
+    public static List<Finding> lastingOutage(Session session) {
+        Predicate<Finding> isOutage = finding -> finding.state() == HealthState.OUTAGE;
+        SettledCheck last =
+                repeatWhile(session.refresh(), REJOIN_NANOS + Session.SETTLING_NANOS, check -> check.finds(isOutage));
+        return HealthRules.findings(last.evidence).stream().filter(isOutage).toList();
+    }
+
     /** Checks the servers, and waits for transient problems such as a handshake to clear. */
     public static SettledCheck ofServers(Session session) {
         return repeatWhile(session, Session.SETTLING_NANOS, check -> check.finds(SettledCheck::isTransient));

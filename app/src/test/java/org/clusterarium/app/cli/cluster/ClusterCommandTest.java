@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ClusterCommandTest {
@@ -194,12 +196,13 @@ class ClusterCommandTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "localhost"})
     @Tag("slow")
-    void aSavedConnectionOutlivesTheRemovalOfItsOnlySeed() throws IOException {
+    void aSavedConnectionOutlivesTheRemovalOfItsOnlySeed(String host) throws IOException {
         try (TestDeployment servers = TestDeployment.cluster(1, 1)) {
             NodeAddress seed = servers.addresses().getLast();
-            saveProduction("shop", seed.withoutBus());
+            saveProduction("shop", NodeAddress.of(host, seed.port()));
 
             assertThat(execute(
                             "cluster",

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How servers come to be members, from the command line: what must not meet is told apart before the first step. */
 @Tag("slow")
@@ -230,16 +232,18 @@ class JoiningTest {
         assertThat(commands.said()).containsPattern("Not examined: [^.]*logins of new replicas");
     }
 
-    @Test
-    void thePlanSaysThatKeysCannotComeBackFromANewerNewcomer() {
+    @ParameterizedTest
+    @ValueSource(strings = {"--dry-run", "--yes"})
+    void thePlanSaysThatKeysCannotComeBackFromANewerNewcomer(String option) {
         TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_6_2, 1, 0);
         started.add(cluster);
 
-        run("add-node", fresh().hostAndPort(), cluster.addresses().get(0).hostAndPort(), "--rebalance", "--dry-run");
+        run("add-node", fresh().hostAndPort(), cluster.addresses().get(0).hostAndPort(), "--rebalance", option);
 
-        assertThat(commands.said())
-                .containsOnlyOnce("cannot read keys of the newer")
-                .doesNotContain("Not examined");
+        assertThat(commands.said()).containsOnlyOnce("cannot read keys of the newer");
+        assertThat(commands.said().contains("Not examined"))
+                .as("only a preview scans the keys")
+                .isEqualTo(option.equals("--yes"));
     }
 
     @Test

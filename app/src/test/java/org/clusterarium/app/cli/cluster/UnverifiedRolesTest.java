@@ -193,6 +193,20 @@ class UnverifiedRolesTest {
     }
 
     @Test
+    void aRepairFailsIfAnotherOutageRemains() {
+        TestDeployment cluster = keep(TestDeployment.cluster(2, 0));
+        RedisProcess master = cluster.server(0);
+        cluster.everywhere("CLUSTER", "DELSLOTS", "7");
+        master.ask("CONFIG", "SET", "min-replicas-to-write", "1");
+
+        assertThat(commands.execute("cluster", "fix", name(master), "--yes"))
+                .as(commands.said())
+                .isEqualTo(1);
+        assertThat(master.ask("CLUSTER", "INFO")).contains("cluster_slots_assigned:16384");
+        assertThat(commands.said()).containsPattern("Not repaired here: .*" + name(master));
+    }
+
+    @Test
     void aFailoverDoesNotBeginIfTheOldMasterIsKnownToLackTheRightToPsync() {
         TestDeployment pair = keep(TestDeployment.replicated(TestServer.REDIS_7, 1));
         pair.server(1).ask("ACL", "SETUSER", "default", "-psync");

@@ -59,4 +59,14 @@ class HostResolverTest {
                 "the late answer counts",
                 () -> resolver.aliases(MEMBERS).ipByName().containsKey("db1"));
     }
+
+    @Test
+    void aNameLeadsOnlyToItsOwnMachineAndPort() {
+        HostResolver resolver = new HostResolver(name -> at(name.equals("db1") ? "10.0.0.1" : name));
+        NodeAddress named = MEMBERS.getFirst();
+
+        Await.until("the name is resolved", () -> resolver.leadsTo(named, NodeAddress.of("10.0.0.1", 6379)));
+        assertThat(resolver.leadsTo(named, NodeAddress.of("10.0.0.1", 6380))).isFalse();
+        assertThat(resolver.leadsTo(named, NodeAddress.of("10.0.0.2", 6379))).isFalse();
+    }
 }

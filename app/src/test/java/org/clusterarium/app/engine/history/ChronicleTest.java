@@ -16,15 +16,21 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.RecordedDay;
+import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.history.Period;
@@ -423,6 +429,33 @@ class ChronicleTest {
         assertThat(read().changes())
                 .filteredOn(Change.MasterReplaced.class::isInstance)
                 .containsExactly(new Change.MasterReplaced(START + 2 * second, START + 6 * second, FIRST, SECOND));
+    }
+
+    @Test
+    void theOverviewLeavesOutTheSameIncidentsAsTheHistory() throws IOException {
+        Finding alone = new PlacementFinding.MasterWithoutReplica(node(FIRST).id());
+        Incident seen = incident(
+                START + MINUTE,
+                HealthState.AT_RISK,
+                new IncidentFact.NewFinding(START, alone, OptionalLong.of(START + MINUTE)));
+        store.put("shop", seen);
+        DeploymentSnapshot now = state(START + 2 * MINUTE, FIRST, SECOND);
+        assertThat(overview(now, List.of())).hasSize(1);
+        assertThat(overview(now, List.of(seen))).hasSize(1);
+
+        operations.add(new Change.Operated(START, START + MINUTE, PlanKind.ADD_NODE, true, "", 0));
+
+        assertThat(read().incidents()).isEmpty();
+        assertThat(overview(now, List.of())).isEmpty();
+        assertThat(overview(now, List.of(seen))).isEmpty();
+    }
+
+    private List<Incident> overview(DeploymentSnapshot now, List<Incident> seen) throws IOException {
+        StatusLog log = new StatusLog();
+        log.remember(RecordedDay.read(store, "shop", now));
+        Health health = new Health(HealthState.HEALTHY, List.of(), List.of());
+        HealthVerdict verdict = new HealthVerdict(health, AlarmSuppression.NONE, false, OptionalLong.empty());
+        return log.note("shop", now, Optional.empty(), verdict, seen).knownIncidents();
     }
 
     @Test

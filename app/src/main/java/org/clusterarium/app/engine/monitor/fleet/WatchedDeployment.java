@@ -55,6 +55,10 @@ final class WatchedDeployment {
     private long pulsedMicros = TimeUnit.NANOSECONDS.toMicros(openedNanos);
     private OptionalLong evaluatedMicros = OptionalLong.empty();
     private boolean isOperating;
+
+    /** When the last incident had ended at the last reading of the history. */
+    private OptionalLong incidentEndMicros = OptionalLong.empty();
+
     private boolean mayAwaitPassword;
     private volatile Optional<DeploymentStatus> status = Optional.empty();
 
@@ -98,6 +102,7 @@ final class WatchedDeployment {
         boolean hasChanged =
                 status.filter(before -> !before.name().equals(name())).isPresent();
         Optional<OperationState> underWay = underWay();
+        boolean hasOperationEnded = isOperating && underWay.isEmpty();
         if (isOperating != underWay.isPresent()) {
             isOperating = underWay.isPresent();
             tracker.setOperating(isOperating);
@@ -112,7 +117,7 @@ final class WatchedDeployment {
             lastTracked = now;
             return Optional.empty();
         }
-        hasChanged |= takeRecorded(now);
+        hasChanged |= takeRecorded(now, hasOperationEnded);
         AlarmSuppression suppression = suppressions.apply(deployment.name());
         hasChanged |= status.filter(before -> !before.verdict().suppression().equals(suppression))
                 .isPresent();
@@ -178,11 +183,16 @@ final class WatchedDeployment {
     }
 
     /**
-     * Reads the history in the background, at the start and after the computer has slept, because a collector may have recorded meanwhile. Returns whether a read
-     * has finished since the last call.
+     * Reads the history in the background, at the start and after the computer has slept, because a collector may have recorded meanwhile. Also reads it when an
+     * incident or an operation ends, because one may explain the other. Returns whether a read has finished since the last call.
      */
-    private boolean takeRecorded(DeploymentSnapshot now) {
-        if (status.isEmpty() || now.timeMicros() - lastTracked.timeMicros() > DayLog.SLICE_MICROS) {
+    private boolean takeRecorded(DeploymentSnapshot now, boolean hasOperationEnded) {
+        OptionalLong lastEnd = tracker.incidents().stream()
+                .flatMapToLong(one -> one.endMicros().stream())
+                .max();
+        boolean hasSlept = now.timeMicros() - lastTracked.timeMicros() > DayLog.SLICE_MICROS;
+        if (status.isEmpty() || hasSlept || hasOperationEnded || !lastEnd.equals(incidentEndMicros)) {
+            incidentEndMicros = lastEnd;
             historyRead = Optional.of(read(history -> RecordedDay.read(history, name(), now)));
         }
         Optional<RecordedDay> read =

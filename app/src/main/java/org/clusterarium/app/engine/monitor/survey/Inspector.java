@@ -211,8 +211,10 @@ public final class Inspector {
             boolean isEmpty = !info.master() && !info.masterLinkUp() && info.keys() == 0 && master.keys() > 0;
             PromotionCheck trial = asked.getOrDefault(answer.address(), PromotionCheck.FINE);
             answer.id()
-                    .ifPresent(id ->
-                            trials.put(id, new PromotionCheck(trial.user(), trial.denied(), trial.missing(), isEmpty)));
+                    .ifPresent(id -> trials.put(
+                            id,
+                            new PromotionCheck(
+                                    trial.user(), trial.denied(), trial.missing(), isEmpty, trial.hidesRights())));
         }
         return trials;
     }

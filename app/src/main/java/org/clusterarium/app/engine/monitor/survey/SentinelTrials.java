@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.monitor.survey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +54,7 @@ public final class SentinelTrials {
     }
 
     /**
-     * Checks one server. If it does not report something, that counts as fine.
+     * Checks one server. One that does not answer counts as fine, because other checks report it.
      *
      * @param rights command names as in ACL rules
      */
@@ -62,10 +63,14 @@ public final class SentinelTrials {
                 .thenCompose(replies -> {
                     Set<String> missing = missing(replies.get(1));
                     Matcher user = SENTINEL_USER.matcher(replies.get(0).text().orElse(""));
-                    return user.find()
-                            ? denied(gateway, server, user.group(1), rights)
-                                    .thenApply(denied -> new PromotionCheck(user.group(1), denied, missing, false))
-                            : CompletableFuture.completedStage(new PromotionCheck("", Set.of(), missing, false));
+                    if (!user.find()) {
+                        boolean isForbidden = replies.get(0) instanceof NodeReply.Error && !missing.contains("CLIENT");
+                        return CompletableFuture.completedStage(
+                                new PromotionCheck("", Set.of(), missing, false, isForbidden));
+                    }
+                    return denied(gateway, server, user.group(1), rights)
+                            .thenApply(denied -> new PromotionCheck(
+                                    user.group(1), denied.orElse(Set.of()), missing, false, denied.isEmpty()));
                 })
                 .exceptionally(refused -> PromotionCheck.FINE);
     }
@@ -82,17 +87,17 @@ public final class SentinelTrials {
         return missing;
     }
 
-    /** Returns the rights that the user lacks. Tries one ACL DRYRUN first, because the server logs each one that it denies. */
-    private static CompletionStage<Set<String>> denied(
+    /** Returns the rights that the user lacks; empty if the server does not tell. Tries one ACL DRYRUN first, because the server logs each one that it denies. */
+    private static CompletionStage<Optional<Set<String>>> denied(
             ClusterGateway gateway, NodeAddress server, String user, List<String> rights) {
         return gateway.send(server, AclRights.dryRun(user, rights.getFirst()))
                 .thenCompose(first -> first instanceof NodeReply.Text
-                        ? deniedByDryRun(gateway, server, user, rights)
+                        ? deniedByDryRun(gateway, server, user, rights).thenApply(Optional::of)
                         : deniedByRules(gateway, server, user, rights));
     }
 
     /** For servers before 7.0, which have neither ACL DRYRUN nor selectors. Newer servers give subcommands their own categories, so their rules are not read. */
-    private static CompletionStage<Set<String>> deniedByRules(
+    private static CompletionStage<Optional<Set<String>>> deniedByRules(
             ClusterGateway gateway, NodeAddress server, String user, List<String> rights) {
         Stream<String> commands = rights.stream().map(right -> right.split("\\|")[0]);
         List<NodeCommand> questions = List.of(
@@ -105,13 +110,13 @@ public final class SentinelTrials {
             if (!fields.containsKey("commands")
                     || fields.containsKey("selectors")
                     || descriptions.size() != rights.size()) {
-                return Set.of();
+                return Optional.empty();
             }
             AclRules rules = AclRules.of(fields.get("commands").text().orElse(""));
-            return IntStream.range(0, rights.size())
+            return Optional.of(IntStream.range(0, rights.size())
                     .filter(i -> isDenied(rights.get(i), descriptions.get(i), rules))
                     .mapToObj(rights::get)
-                    .collect(Collectors.toSet());
+                    .collect(Collectors.toSet()));
         });
     }
 

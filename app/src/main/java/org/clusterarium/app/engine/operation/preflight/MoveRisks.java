@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.AclProbes;
 import org.clusterarium.app.engine.operation.BlockingGateway;
 import org.clusterarium.app.engine.operation.KeyWeights;
@@ -122,9 +123,29 @@ public final class MoveRisks {
         }
     }
 
-    /** The risk that a pace limit has no effect because slots move by atomic migration. Does not scan keys. */
-    public static Optional<Risk> ofPace(OperationContext context, Plan plan, ClusterTopology now) {
-        return byServers(plan, ServerCapabilities.ask(context, plan, plan.steps(), now));
+    /**
+     * Returns the risks that need no scan of keys, for callers that skip {@link #of}. Asks the servers only if there can be one.
+     *
+     * @param isPaced whether the user has limited the pace, which atomic migration ignores
+     */
+    public static List<Risk> withoutScan(OperationContext context, Plan plan, ClusterTopology now, boolean isPaced) {
+        if (plan.moves().stream()
+                .noneMatch(move -> isPaced || now.node(move.target()).isEmpty())) {
+            return List.of();
+        }
+        ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now);
+        return Stream.concat(
+                        byServers(plan, capabilities).filter(any -> isPaced).stream(),
+                        oneWayToNewcomers(plan, capabilities, now))
+                .toList();
+    }
+
+    /** The preview knows the versions of members only. */
+    private static Stream<Risk> oneWayToNewcomers(Plan plan, ServerCapabilities capabilities, ClusterTopology now) {
+        return plan.moves().stream()
+                .filter(move -> now.node(move.target()).isEmpty() && capabilities.isOneWay(move))
+                .<Risk>map(move -> new Risk.KeysStay(move.source(), move.target()))
+                .distinct();
     }
 
     private static Optional<Risk> byServers(Plan plan, ServerCapabilities capabilities) {
@@ -142,12 +163,7 @@ public final class MoveRisks {
                         move.source(), move.target(), String.join(", ", capabilities.replacedFunctions(move))))
                 .distinct()
                 .forEach(risks::add);
-        // the preview knows the versions of members only
-        plan.moves().stream()
-                .filter(move -> now.node(move.target()).isEmpty() && capabilities.isOneWay(move))
-                .map(move -> new Risk.KeysStay(move.source(), move.target()))
-                .distinct()
-                .forEach(risks::add);
+        oneWayToNewcomers(plan, capabilities, now).forEach(risks::add);
         replicaWaitRisk(now).ifPresent(risks::add);
         addLockOutRisks(now);
         boolean areLoginsKnown = new LoginGuard(context.gateway(), plan, now).examineNewReplicas(risks);

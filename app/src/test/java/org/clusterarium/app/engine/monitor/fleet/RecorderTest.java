@@ -29,6 +29,7 @@ import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -74,7 +75,14 @@ class RecorderTest {
         HealthVerdict standing = new HealthVerdict(
                 Health.of(List.of(), Health.Circumstances.DEFAULT), AlarmSuppression.NONE, false, OptionalLong.empty());
         recorder.note(new DeploymentStatus(
-                NAME, standing, start, now, Figures.of(now, Optional.empty()), List.of(), List.of(seen), List.of()));
+                NAME,
+                standing,
+                start,
+                now,
+                Figures.of(now, Optional.empty()),
+                List.of(),
+                List.of(seen),
+                RecordedDay.NONE));
         return recorder;
     }
 
