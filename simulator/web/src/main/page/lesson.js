@@ -149,6 +149,7 @@ class Course {
   /** Shows how far the experiment or the challenge has got. */
   follow() {
     if (!this.running) {
+      this.followResult();
       this.followAttempt();
       return;
     }
@@ -168,6 +169,13 @@ class Course {
     this.draw();
     // the answers stay in sight; the large sentence tells the result
     ($('begin') || document.querySelector('.right') || $('blocks').lastChild).scrollIntoView({block: 'nearest'});
+  }
+
+  /** The client can count its lost writes after the end of an experiment. */
+  followResult() {
+    const block = this.showsResult() && this.page.blocks.find(each => 'experiment' in each);
+    const state = block && this.state(block);
+    if (state && state.done && state.outcome.join(' ') !== $('news').textContent) this.draw();
   }
 
   /** A verdict about earlier moves says nothing, so it goes with the next one. */

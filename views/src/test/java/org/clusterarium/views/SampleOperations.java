@@ -77,6 +77,7 @@ public final class SampleOperations implements Operations, Inspection {
     private final List<CompletableFuture<ClusterSurvey>> held = new ArrayList<>();
     private List<UnfinishedOperation> left = List.of();
     private List<Risk> risks = List.of();
+    private Optional<RefusedException> refusalOfContents = Optional.empty();
     private SortedMap<Integer, Long> databases = new TreeMap<>(Map.of(0, 12_345L));
     private SortedMap<String, Long> backupOfModules = new TreeMap<>();
     private ClusterSurvey survey = survey(SampleScript.snapshot(SampleDeployment.START));
@@ -238,7 +239,15 @@ public final class SampleOperations implements Operations, Inspection {
 
     @Override
     public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
+        if (refusalOfContents.isPresent()) {
+            return CompletableFuture.failedFuture(refusalOfContents.get());
+        }
         return holding ? new CompletableFuture<>() : CompletableFuture.completedFuture(MoveContents.ofRisks(risks));
+    }
+
+    /** The servers cannot carry out any plan from now on. */
+    public void refuseContents(RefusedException refusal) {
+        refusalOfContents = Optional.of(refusal);
     }
 
     /** What the keys of every plan tell from now on. */

@@ -64,11 +64,14 @@ public record ClientConnection(NodeAddress node, Map<String, String> fields, dou
         return (text("lib-name") + " " + text("lib-ver")).strip();
     }
 
+    /** Whether this is the link over which the node gets the writes of its master. They have already counted there. */
+    boolean isMasterLink() {
+        return text("flags").contains("M");
+    }
+
     /** Whether the client is a replica of the node, its master, or a Sentinel (recognized by its client name). */
     public boolean isServer() {
-        return text("flags").contains("S")
-                || text("flags").contains("M")
-                || text("name").startsWith("sentinel-");
+        return text("flags").contains("S") || isMasterLink() || text("name").startsWith("sentinel-");
     }
 
     /** Whether it sent something in the last second. */

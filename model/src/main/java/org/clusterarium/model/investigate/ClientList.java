@@ -13,7 +13,7 @@ import org.clusterarium.model.investigate.Table.Column;
 import org.clusterarium.model.investigate.Table.Unit;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** The clients of all nodes, the busiest first. */
+/** The clients of all nodes, the busiest first. The links of replicas to their masters come last, and count in no sum of rates. */
 public record ClientList(List<ClientConnection> clients) {
     public static final List<Column> EACH = List.of(
             new Column("address", Unit.TEXT),
@@ -46,7 +46,8 @@ public record ClientList(List<ClientConnection> clients) {
 
     public ClientList {
         clients = clients.stream()
-                .sorted(Comparator.comparingDouble(ClientConnection::rate).reversed())
+                .sorted(Comparator.comparing(ClientConnection::isMasterLink)
+                        .thenComparingDouble(client -> -client.rate()))
                 .toList();
     }
 
@@ -163,7 +164,10 @@ public record ClientList(List<ClientConnection> clients) {
     }
 
     private static double rate(List<ClientConnection> some) {
-        return some.stream().mapToDouble(ClientConnection::rate).sum();
+        return some.stream()
+                .filter(client -> !client.isMasterLink())
+                .mapToDouble(ClientConnection::rate)
+                .sum();
     }
 
     private static long sum(List<ClientConnection> some, ToLongFunction<ClientConnection> figure) {

@@ -25,6 +25,7 @@ import org.clusterarium.model.parse.ReportedVersion;
  * @param isCountingReplicas whether {@code min-replicas-to-write} is set
  * @param clocks of the masters that answer TIME
  * @param unnamedMaster as {@code host:port}, if the user has named only its replicas
+ * @param movedMaster as {@code host:port}, if the named addresses do not lead applications to it, as after a failover
  */
 public record Inventory(
         String name,
@@ -46,7 +47,8 @@ public record Inventory(
         long backlogBytes,
         boolean isCountingReplicas,
         List<Clock> clocks,
-        Optional<String> unnamedMaster) {
+        Optional<String> unnamedMaster,
+        Optional<String> movedMaster) {
 
     /**
      * The ACL users of the masters, as far as the masters report them.

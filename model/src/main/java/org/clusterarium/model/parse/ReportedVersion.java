@@ -1,6 +1,7 @@
 package org.clusterarium.model.parse;
 
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -28,6 +29,9 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
     private static final Pattern NUMBER =
             Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})(?:\\.([0-9]{1,4}))?(?:[^0-9].*)?");
 
+    private static final Pattern TYPED =
+            Pattern.compile("(?:(redis|valkey|clusterarium)[ -]*)?v?([0-9]+(?:\\.[0-9]+){0,2})");
+
     /** Reads the version from the server section of INFO; empty if it is missing. Valkey and our own node also report a redis_version, for compatibility. */
     public static Optional<ReportedVersion> of(InfoReply info) {
         return of(Product.CLUSTERARIUM, info.text("clusterarium_version"))
@@ -44,6 +48,46 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
     public static boolean is(String reported, String wanted) {
         String number = wanted.contains(" ") ? reported : reported.substring(reported.indexOf(' ') + 1);
         return number.equals(wanted) || number.startsWith(wanted + ".");
+    }
+
+    /**
+     * Reads a version that a user has typed, in the form that {@link #is} takes: {@code Valkey-9.1} becomes {@code valkey 9.1}.
+     *
+     * @return empty if the text is no version
+     */
+    public static Optional<String> typed(String text) {
+        return Optional.of(TYPED.matcher(text.strip().toLowerCase(Locale.ROOT)))
+                .filter(Matcher::matches)
+                .map(found -> found.group(1) == null ? found.group(2) : found.group(1) + " " + found.group(2));
+    }
+
+    /**
+     * Adds the product to a wanted version such as {@code 9.1}. That is the running product, unless only the other one has a release of this number.
+     *
+     * @param running such as {@code redis 8.8.0}
+     */
+    public static String withProduct(String wanted, String running) {
+        if (wanted.contains(" ")) {
+            return wanted;
+        }
+        String same = running.substring(0, running.indexOf(' ') + 1) + wanted;
+        return Stream.of(same, "redis " + wanted, "valkey " + wanted)
+                .filter(text ->
+                        named(text).filter(ReportedVersion::isKnownRelease).isPresent())
+                .findFirst()
+                .orElse(same);
+    }
+
+    private boolean isKnownRelease() {
+        return RdbVersions.of(this).isPresent()
+                && (product != Product.VALKEY || isAtLeast(7, 2) && !(major == 8 && minor > 1));
+    }
+
+    /** Whether two servers can be nodes of one cluster. Since their versions 8.0, Redis and Valkey have each extended the cluster bus in their own way. */
+    public boolean sharesBusWith(ReportedVersion other) {
+        return !EnumSet.of(product, other.product).equals(EnumSet.of(Product.REDIS, Product.VALKEY))
+                || major < 8
+                || other.major < 8;
     }
 
     /** Parses product and number, such as {@code valkey 9.1.2}; empty if the text is not a version. */

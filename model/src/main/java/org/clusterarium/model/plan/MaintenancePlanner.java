@@ -107,8 +107,21 @@ public final class MaintenancePlanner {
             if (!node.isUsable() && picture.topology().isServing(node)) {
                 throw new RefusedException(PlanObstacle.ALREADY_DOWN, node.id());
             }
+            if (picture.topology().has(Capability.BUS)) {
+                requireSameBus(picture.factsOf(node.id()).version(), version);
+            }
         }
         return new MaintenancePlanner(picture, version, PlanKind.MAINTENANCE);
+    }
+
+    /** During an upgrade, the running and the wanted version are in one cluster. */
+    private static void requireSameBus(String running, String wanted) {
+        ReportedVersion.named(running)
+                .ifPresent(now -> ReportedVersion.named(ReportedVersion.withProduct(wanted, running))
+                        .filter(next -> !next.sharesBusWith(now))
+                        .ifPresent(next -> {
+                            throw new RefusedException(PlanObstacle.OTHER_BUS, now.toString(), next.toString());
+                        }));
     }
 
     private Plan end(boolean failBack) {

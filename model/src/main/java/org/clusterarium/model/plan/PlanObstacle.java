@@ -214,6 +214,7 @@ public enum PlanObstacle {
             "Node {0} holds {1} keys that no client can see, and a move of their slots would delete them: fix the cluster first"),
     WRITES_STOP(
             "Master {0} would refuse every write, because its min-replicas-to-write asks for {1} replicas: add one first, or set min-replicas-to-write to a smaller number there"),
+    OTHER_BUS("{0} and {1} misread each other on the cluster bus. To change the product, migrate to a new cluster"),
     DATA_TOO_NEW(
             "Node {2} ({3}) cannot follow a server such as {0} ({1}), because it cannot read its data. Start it with that version, or a newer one"),
     KEY_STALLS(
@@ -468,7 +469,6 @@ public enum PlanObstacle {
     MOVE_MAY_GO_ON("node {0} does not answer, and may still move the slots: {1}"),
     MIGRATION_FORGOTTEN("node {0} no longer knows the migration"),
     NO_SUCH_DATABASE("the last database of {0} has the number {1}, so there is no database {2}"),
-    SOURCE_LISTS_NOTHING("the source does not list its keys: {0}"),
     FOREIGN_KEY("BUSYKEY: the target already has keys of this slot, foreign ones or copies of a broken MIGRATE{0}"),
     ONE_IS(" (one is {0})"),
     BUSY_AGAIN("BUSYKEY although replacing"),

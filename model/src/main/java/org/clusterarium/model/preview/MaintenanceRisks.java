@@ -82,8 +82,10 @@ final class MaintenanceRisks {
             if (step instanceof PlanStep.VerifyRestart(var wanted, var nodes) && !wanted.isEmpty()) {
                 nodes.stream()
                         .map(node -> picture.factsOf(node).version())
-                        .filter(now -> !RdbVersions.canCopy(withProduct(wanted, now), now))
-                        .map(now -> new Risk.Downgrade(ReportedVersion.displayText(now), capitalized(wanted)))
+                        .filter(now -> !RdbVersions.canCopy(ReportedVersion.withProduct(wanted, now), now))
+                        .map(now -> new Risk.Downgrade(
+                                ReportedVersion.displayText(now),
+                                capitalized(ReportedVersion.withProduct(wanted, now))))
                         .filter(risk -> !risks.contains(risk))
                         .findFirst()
                         .ifPresent(risks::add);
@@ -208,16 +210,11 @@ final class MaintenanceRisks {
 
         boolean mayPreventRollback = futureVersion.isEmpty()
                 ? !isMixed(picture)
-                : !RdbVersions.canCopy(now, withProduct(futureVersion, now));
+                : !RdbVersions.canCopy(now, ReportedVersion.withProduct(futureVersion, now));
         return now.isEmpty() || !mayPreventRollback
                 ? Optional.empty()
                 : Optional.of(
                         new Risk.RollbackEnds(step, ReportedVersion.displayText(now), capitalized(futureVersion)));
-    }
-
-    /** A bare number probably means the present product, but that guess is not shown. */
-    private static String withProduct(String wanted, String now) {
-        return wanted.contains(" ") ? wanted : now.substring(0, now.indexOf(' ') + 1) + wanted;
     }
 
     /** Whether the servers have different versions. In the middle of an upgrade, the version of the plan is unknown. */

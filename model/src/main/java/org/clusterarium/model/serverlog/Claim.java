@@ -111,6 +111,8 @@ public record Claim(Kind kind, String server, String other, long number) {
         /** The takeover came {@code number} microseconds after the first witness; the real beginning is unknown. */
         BEGINNING_UNKNOWN,
         CAME_BACK,
+        /** The log of the server goes on with a node that has made itself a new id, {@code number} microseconds after the server went down. */
+        NEW_ID,
         /** The log of a former master does not show whether {@code other} has replaced it, or has got its last slot. */
         REPLACED_OR_EMPTIED
     }

@@ -71,8 +71,21 @@ final class IncidentFinder {
                     .filter(ended -> entries.hasLineBefore(absence.server, ended + 1))
                     .forEach(ended ->
                             draft.notes.add(Claim.of(Kind.DOWN_FOR, absence.server, absence.endMicros() - ended)));
+        } else if (absence.end == null) {
+            newStart(absence)
+                    .ifPresent(start -> draft.notes.add(
+                            Claim.of(Kind.NEW_ID, absence.server, start.micros() - absence.startMicros())));
         }
         return draft;
+    }
+
+    /** The start without a nodes.conf with which the log of a lost node goes on. The cluster takes that for another node. */
+    private Optional<Entry> newStart(Absence absence) {
+        LoggedServer lost = absence.server.log;
+        return entries.all().stream()
+                .filter(entry -> entry.remark().isCreation() && entry.micros() > absence.startMicros())
+                .filter(entry -> lost != null && lost.isContinuedBy(entry.by().log))
+                .findFirst();
     }
 
     /** The server that reported an absence, if nothing else proves it. The witness may have been the one that was cut off. */

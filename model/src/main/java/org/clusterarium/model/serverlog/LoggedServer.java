@@ -1,6 +1,7 @@
 package org.clusterarium.model.serverlog;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -96,6 +97,15 @@ final class LoggedServer {
             }
             default -> {}
         }
+    }
+
+    /** Whether another server has written to the same file, from the same place and port. */
+    boolean isContinuedBy(@Nullable LoggedServer other) {
+        return other != null
+                && other != this
+                && port == other.port
+                && place.equals(other.place)
+                && !Collections.disjoint(files, other.files);
     }
 
     boolean canBe(Run run) {

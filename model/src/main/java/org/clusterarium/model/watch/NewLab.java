@@ -29,6 +29,17 @@ public record NewLab(
     /** The most masters and replicas that a lab or a simulation begins with. */
     public static final int MAX_NODES = 200;
 
+    public static final int MAX_HOSTS = 100;
+    public static final int MIN_CLUSTER_MASTERS = 3;
+    public static final int MAX_MASTERS = 100;
+
+    /** For each master. */
+    public static final int MAX_REPLICAS = 5;
+
+    public static final int MAX_SENTINELS = 50;
+    public static final int MIN_TIMEOUT_MILLIS = 100;
+    public static final int MAX_TIMEOUT_MILLIS = 600_000;
+
     /** A lab that is named after its shape. */
     public NewLab(
             Kind kind,

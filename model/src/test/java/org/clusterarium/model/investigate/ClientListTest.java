@@ -82,4 +82,18 @@ class ClientListTest {
         assertThat(list.matching("")).isEmpty();
         assertThat(list.flood()).as("nothing happens").isEmpty();
     }
+
+    @Test
+    void replicatedWritesDoNotCountAgain() {
+        ClientSample now = sample(
+                "",
+                "id=7 addr=10.0.0.9:500 flags=N idle=0 cmd=incr tot-cmds=180",
+                "id=8 addr=10.0.0.9:7000 flags=M idle=0 cmd=incr tot-cmds=181");
+
+        ClientList list = new ClientList(now.since(sample(""), 1));
+
+        assertThat(list.rate()).isEqualTo(180);
+        assertThat(list.flood()).contains(new ClientList.Flood("10.0.0.9:500", 1, 100, 180, "incr", List.of(NODE)));
+        assertThat(list.clients().getLast().rate()).as("the link itself").isEqualTo(181);
+    }
 }

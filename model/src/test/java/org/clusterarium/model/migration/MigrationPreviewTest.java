@@ -37,6 +37,7 @@ class MigrationPreviewTest {
                 0,
                 false,
                 List.of(new Inventory.Clock(name, minAheadMillis, maxAheadMillis)),
+                Optional.empty(),
                 Optional.empty());
     }
 

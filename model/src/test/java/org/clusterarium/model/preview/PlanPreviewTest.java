@@ -1,6 +1,7 @@
 package org.clusterarium.model.preview;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.clusterarium.model.plan.Clusters.id;
 
@@ -275,6 +276,7 @@ class PlanPreviewTest {
         "redis 7.0.15,7.0.14,0",
         "redis 7.2.11,valkey 9.1,0",
         "redis 8.6.3,8,0",
+        "redis 8.8.0,9.1,1",
         "redis 8.8.0,9.4,0"
     })
     void aVersionThatCannotReadTheDataIsARisk(String now, String wanted, int risks) {
@@ -285,6 +287,15 @@ class PlanPreviewTest {
         assertThat(PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks())
                 .filteredOn(Risk.Downgrade.class::isInstance)
                 .hasSize(risks);
+    }
+
+    @Test
+    void aClusterIsNotUpgradedToAProductWithAnotherBus() {
+        ClusterPicture picture =
+                picture(Clusters.fresh(3, 0, 1), SlotLoad.UNIFORM, Map.of(id(0), running("valkey 8.1.1")));
+
+        assertThatThrownBy(() -> MaintenancePlanner.nodeByNode(picture, List.of(), false, "8.6"))
+                .hasMessageContaining("Valkey 8.1.1 and Redis 8.6");
     }
 
     @Test

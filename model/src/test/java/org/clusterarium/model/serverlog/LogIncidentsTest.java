@@ -180,6 +180,21 @@ class LogIncidentsTest {
     }
 
     @Test
+    void aStartWithoutNodesConfIsToldBesideTheLossOfTheOldNode() {
+        String fresh = START.replace("0 M", "6 M")
+                .replace("Node configuration loaded, I'm " + A, "No cluster configuration found, I'm " + B);
+
+        assertThat(outcomes(read(List.of(START + SHUTDOWN + fresh))).flatMap(outcome -> outcome.notes().stream()))
+                .anySatisfy(note ->
+                        assertThat(List.of(note.kind(), note.number())).containsExactly(Claim.Kind.NEW_ID, 1_000_000L));
+        assertThat(outcomes(read(List.of(START + SHUTDOWN, fresh)))
+                        .flatMap(outcome -> outcome.notes().stream())
+                        .map(Claim::kind))
+                .as("in another file")
+                .doesNotContain(Claim.Kind.NEW_ID);
+    }
+
+    @Test
     void aReplacedMasterThatWakesUpIsNotCalledAMinority() {
         LogReport report = read(List.of(START
                 + "3 M # Cluster state changed: ok\n30 M # Configuration change detected. Reconfiguring myself as a replica of "

@@ -69,18 +69,21 @@ public record LabOptions(
 
     /** @throws IllegalArgumentException naming the option that is out of its range */
     public LabOptions {
-        require(hosts >= 1 && hosts <= 100, "hosts must be 1 to 100, not " + hosts);
-        int minMasters = sentinels > 0 || masters == 1 && isFormed ? 1 : 3;
-        require(sentinels >= 0 && sentinels <= 50, "Sentinels must be 1 to 50, not " + sentinels);
-        require(masters >= minMasters && masters <= 100, "masters must be " + minMasters + " to 100, not " + masters);
-        require(replicas >= 0 && replicas <= 5, "replicas must be 0 to 5, not " + replicas);
+        requireRange("hosts", hosts, 1, NewLab.MAX_HOSTS);
+        require(
+                sentinels >= 0 && sentinels <= NewLab.MAX_SENTINELS,
+                "Sentinels must be 1 to " + NewLab.MAX_SENTINELS + ", not " + sentinels);
+        int minMasters = sentinels > 0 || masters == 1 && isFormed ? 1 : NewLab.MIN_CLUSTER_MASTERS;
+        requireRange("masters", masters, minMasters, NewLab.MAX_MASTERS);
+        requireRange("replicas", replicas, 0, NewLab.MAX_REPLICAS);
         require(masters * (replicas + 1) <= NewLab.MAX_NODES, "a lab has at most " + NewLab.MAX_NODES + " nodes");
         require(
                 basePort >= 0 && basePort <= highestBasePort(sentinels),
                 "base port must be 0 (free ports) or 1 to " + highestBasePort(sentinels) + ", not " + basePort);
         require(
-                nodeTimeoutMillis >= 100 && nodeTimeoutMillis <= 600_000,
-                "node timeout must be 100 to 600000 milliseconds, not " + nodeTimeoutMillis);
+                nodeTimeoutMillis >= NewLab.MIN_TIMEOUT_MILLIS && nodeTimeoutMillis <= NewLab.MAX_TIMEOUT_MILLIS,
+                "node timeout must be " + NewLab.MIN_TIMEOUT_MILLIS + " to " + NewLab.MAX_TIMEOUT_MILLIS
+                        + " milliseconds, not " + nodeTimeoutMillis);
         require(password.isEmpty() || !isFormed, "only empty servers can begin with a password");
         require(
                 ServerVersion.of(answerAs) != null,
@@ -115,6 +118,10 @@ public record LabOptions(
         if (!condition) {
             throw new IllegalArgumentException(complaint);
         }
+    }
+
+    private static void requireRange(String name, int value, int min, int max) {
+        require(value >= min && value <= max, name + " must be " + min + " to " + max + ", not " + value);
     }
 
     private static int highestBasePort(int sentinels) {

@@ -10,7 +10,7 @@ import org.clusterarium.simulator.workload.WriteCheck;
 public final class VirtualExperiment {
     private final VirtualLab lab;
     private final ExperimentDriver driver;
-    /** The result, fixed when the experiment ends, so that later experiments do not affect it. */
+    /** Kept, because later experiments must not affect it. */
     private Optional<ExperimentRun.Result> result = Optional.empty();
 
     private String problem = "";
@@ -68,6 +68,11 @@ public final class VirtualExperiment {
     /** Returns the result; empty until the experiment is over. */
     public Optional<ExperimentRun.Result> result() {
         return result;
+    }
+
+    /** Adds to the result what has become known since the end, such as lost writes. Changes nothing once the lab has a later fault. */
+    public void updateResult() {
+        result = result.map(known -> driver.resultAt(lab.nowMicros()).orElse(known));
     }
 
     /** Returns the result as it was known at a moment; see {@link ExperimentDriver#resultAt}. */

@@ -6,19 +6,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.clusterarium.model.check.Completeness;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.trace.Timeline;
 
-/** Decides when to check for lost writes: once at the start and after each fault or failover, when the cluster has been settled for a moment. */
+/** Decides when to check for lost writes: once at the start and after each fault, failover or sudden drop of keys, when the cluster has been settled for a moment. */
 public final class WriteCheck {
     private static final long CALM_MICROS = 500_000;
+
+    /** Fewer keys can halve by single commands. */
+    private static final long MIN_KEYS_OF_DROP = 20;
 
     private final Supplier<CompletionStage<ProbeReport>> verify;
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile long checkedMicros;
     private long settledSinceMicros = Long.MAX_VALUE;
+    private DeploymentSnapshot previous = DeploymentSnapshot.EMPTY;
+    private long droppedMicros;
 
     public WriteCheck(Supplier<CompletionStage<ProbeReport>> verify) {
         this.verify = verify;
@@ -29,11 +35,14 @@ public final class WriteCheck {
         long now = snapshot.timeMicros();
         boolean isSettled = Completeness.isSettled(snapshot) && !hasBrokenMove(snapshot.topology());
         settledSinceMicros = isSettled ? Math.min(settledSinceMicros, now) : Long.MAX_VALUE;
+        droppedMicros = hasDroppedKeys(previous, snapshot) ? now : droppedMicros;
+        previous = snapshot;
         OptionalLong fault = Disturbances.last(timeline, checkedMicros);
+        boolean isOutdated = isUnknown(snapshot.probe()) || fault.isPresent() || droppedMicros > checkedMicros;
         // the effects of a fault show up a little later
         long calmSinceMicros = Math.max(settledSinceMicros, fault.orElse(0));
         boolean calm = settledSinceMicros != Long.MAX_VALUE && now - calmSinceMicros >= CALM_MICROS;
-        if (calm && (isUnknown(snapshot.probe()) || fault.isPresent()) && running.compareAndSet(false, true)) {
+        if (calm && isOutdated && running.compareAndSet(false, true)) {
             long before = checkedMicros;
             checkedMicros = now;
             verify.get().whenComplete((report, failure) -> {
@@ -44,6 +53,20 @@ public final class WriteCheck {
                 running.set(false);
             });
         }
+    }
+
+    /** Whether a master has lost half of its keys, but no slot, as after FLUSHALL. No event tells of that. */
+    private static boolean hasDroppedKeys(DeploymentSnapshot before, DeploymentSnapshot now) {
+        return now.topology().masters().stream().anyMatch(master -> {
+            NodeStatus earlier = before.nodes().get(master.id());
+            NodeStatus present = now.nodes().get(master.id());
+            return earlier != null
+                    && present != null
+                    && earlier.keys() >= MIN_KEYS_OF_DROP
+                    && 2 * present.keys() < earlier.keys()
+                    && now.answers(master.id())
+                    && master.slots().equals(before.topology().slotsOf(master.id()));
+        });
     }
 
     /** Whether the number of lost writes is unknown. This happens at the start, and after a busy machine has interrupted the writes without any fault. */

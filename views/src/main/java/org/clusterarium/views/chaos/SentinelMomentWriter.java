@@ -68,8 +68,12 @@ final class SentinelMomentWriter {
         List<String> refusing =
                 shown.refusals().keySet().stream().map(names::of).toList();
         if (!refusing.isEmpty()) {
+            String refusal = messages.get("moment.readOnly", String.join(", ", refusing), refusing.size());
             return new MomentSentence(
-                    messages.get("moment.readOnly", String.join(", ", refusing), refusing.size()), "");
+                    successorOfRefusing(shown, names)
+                            .map(master -> messages.get("moment.group.fenced", master, refusal))
+                            .orElse(refusal),
+                    "");
         }
         Set<String> cutOff = LastingFaults.at(timeline, nowMicros).cutOff();
         if (!cutOff.isEmpty()) {
@@ -228,5 +232,20 @@ final class SentinelMomentWriter {
                         "moment.group.splitVote",
                         2 * opinion.master().settings().failoverTimeoutMillis() / 1_000))
                 .orElse("");
+    }
+
+    /** The master that the latest failover chose, if it answers and only other servers refuse writes. Empty if the Sentinels watch several masters. */
+    private static Optional<String> successorOfRefusing(DeploymentSnapshot shown, NodeNames names) {
+        return shown.sentinels().masterNames().stream()
+                .filter(any -> shown.sentinels().masterNames().size() == 1)
+                .flatMap(name -> shown.sentinels().leading(name).stream())
+                .map(opinion -> AddressId.of(opinion.master().instance().address()))
+                .filter(master -> shown.answers(master) && !shown.refusals().containsKey(master))
+                .filter(master -> shown.topology()
+                        .node(master)
+                        .filter(ClusterNode::isMaster)
+                        .isPresent())
+                .map(names::of)
+                .findFirst();
     }
 }

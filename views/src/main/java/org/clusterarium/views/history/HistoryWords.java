@@ -144,7 +144,9 @@ public final class HistoryWords {
             return text("headline.keys", when);
         }
         if (silence(incident).isPresent()) {
-            return text("headline.silent", when);
+            boolean wasSilentBefore = incident.facts().stream()
+                    .anyMatch(fact -> fact instanceof IncidentFact.Gap gap && gap.hasUnknownStart());
+            return text(wasSilentBefore ? "headline.silent.first" : "headline.silent", when);
         }
         if (incident.splitBrain().isPresent()) {
             return text("headline.split", when);

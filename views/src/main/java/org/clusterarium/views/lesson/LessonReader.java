@@ -212,19 +212,38 @@ public final class LessonReader {
                         lineOfSetting.getOrDefault("lab", settingsLine), Mistake.UNKNOWN_LAB, wanted);
         };
         NewLab usual = kind.defaults();
+        int masters = number(
+                "masters",
+                usual.masters(),
+                kind == NewLab.Kind.SENTINELS ? 1 : NewLab.MIN_CLUSTER_MASTERS,
+                NewLab.MAX_MASTERS);
         return new NewLab(
                 usual.kind(),
                 kind != NewLab.Kind.SERVERS
                         && !settings.getOrDefault("clock", "virtual").equals("real"),
-                number("hosts", usual.hosts()),
-                number("masters", usual.masters()),
-                number("replicas", usual.replicas()),
-                number("sentinels", usual.sentinels()),
-                number("timeout", usual.timeoutMillis()),
+                number("hosts", usual.hosts(), 1, NewLab.MAX_HOSTS),
+                masters,
+                number("replicas", usual.replicas(), 0, Math.min(NewLab.MAX_REPLICAS, NewLab.MAX_NODES / masters - 1)),
+                number("sentinels", usual.sentinels(), 0, NewLab.MAX_SENTINELS),
+                number("timeout", usual.timeoutMillis(), NewLab.MIN_TIMEOUT_MILLIS, NewLab.MAX_TIMEOUT_MILLIS),
                 number("seed", 0),
                 "",
                 number("port", 0),
                 Optional.ofNullable(settings.get("password")));
+    }
+
+    private int number(String name, int otherwise, int min, int max) {
+        int value = number(name, otherwise);
+        if (value < min || value > max) {
+            throw new ExperimentProblem(
+                    lineOfSetting.getOrDefault(name, settingsLine),
+                    Mistake.SETTING_OUT_OF_RANGE,
+                    name,
+                    Integer.toString(min),
+                    Integer.toString(max),
+                    Integer.toString(value));
+        }
+        return value;
     }
 
     private int number(String name, int otherwise) {

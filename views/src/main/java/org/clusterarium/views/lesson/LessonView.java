@@ -1,8 +1,10 @@
 package org.clusterarium.views.lesson;
 
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -44,6 +46,9 @@ public final class LessonView extends VBox {
     private final Button next;
     private final Subscription updates;
     private boolean wasAsking;
+
+    /** The experiments that the user has turned past, by the index of their page. */
+    private final NavigableMap<Integer, Experiment> skipped = new TreeMap<>();
 
     /** @param texts of the bundle {@code Lesson} */
     public LessonView(LessonViewModel viewModel, Messages texts) {
@@ -126,15 +131,26 @@ public final class LessonView extends VBox {
                 .flatMap(page -> page.experiment().flatMap(viewModel::run).stream())
                 .anyMatch(ExperimentRun::hasSkippedCondition);
         String present = viewModel.problem().get();
-        return present.isEmpty() && hasSkipped ? texts.get("skipped.wait") : present;
+        if (!present.isEmpty()) {
+            return present;
+        }
+        skipped.values()
+                .removeIf(experiment -> viewModel.run(experiment).isPresent()
+                        || viewModel
+                                .lesson()
+                                .get()
+                                .filter(given -> given.has(experiment))
+                                .isEmpty());
+        return skipped.lowerKey(viewModel.page().get()) != null
+                ? texts.get("skipped")
+                : hasSkipped ? texts.get("skipped.wait") : "";
     }
 
     private void turnForward() {
-        boolean skips = viewModel.pendingExperiment().isPresent();
+        viewModel
+                .pendingExperiment()
+                .ifPresent(experiment -> skipped.put(viewModel.page().get(), experiment));
         viewModel.turnPage(1);
-        if (skips) {
-            viewModel.showProblem(texts.get("skipped"));
-        }
     }
 
     private void show() {

@@ -140,7 +140,9 @@ final class RunningPane extends VBox {
         Pill role = new Pill("", Tone.MUTED);
         parts.keep(model.status().subscribe(now -> {
             boolean isUsed = now.from().equals(side.name());
-            role.setText(parts.texts.get(isUsed ? "role.used" : model.hasEnded() ? "role.behind" : "role.follows"));
+            String used = now.address().equals(now.from()) ? "role.used" : "role.used.at";
+            role.setText(
+                    parts.texts.get(isUsed ? used : model.hasEnded() ? "role.behind" : "role.follows", now.address()));
             role.setTone(isUsed ? Tone.OK : model.hasEnded() ? Tone.WARN : Tone.MUTED);
         }));
         VBox card = Parts.column("panel", paragraph(side.name(), "migration-figure"), paragraph(side.products()), role);

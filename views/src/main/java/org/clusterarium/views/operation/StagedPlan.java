@@ -46,9 +46,11 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
                 PlanStaleness.of(plan, now, snapshot::answers).withPolls(plan, picture, snapshot));
     }
 
-    /** Whether the servers can tell of risks that a survey does not show: in the keys that move, or in the login of a new replica. */
+    /** Whether the servers can tell of risks that a survey does not show: in the keys that move, in the version of a new node, or in the login of a new replica. */
     boolean needsLookAtServers() {
-        return !plan.moves().isEmpty() || !plan.newReplicas(picture.topology()).isEmpty();
+        return !plan.moves().isEmpty()
+                || !plan.newcomers().isEmpty()
+                || !plan.newReplicas(picture.topology()).isEmpty();
     }
 
     /** Returns a copy whose preview includes the scanned contents of the slots that move. */

@@ -33,6 +33,7 @@ import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveContents;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -442,6 +443,8 @@ public final class StagedPlanViewModel {
                         if (found != null) {
                             MoveContents contents = found.withFindings(plan.get(), findings.get());
                             staged.set(staged.get().map(one -> one.with(contents, moment.moveRates())));
+                        } else if (Failures.cause(failure) instanceof RefusedException refused) {
+                            showProblem(StagingProblem.of(StagingProblem.Kind.IMPOSSIBLE, refused));
                         }
                     }
                 }));

@@ -15,6 +15,8 @@ import javafx.beans.property.StringProperty;
 
 /** The command palette's model: lists the actions whose name or id contains all typed words, the enabled ones first. */
 public final class CommandPaletteViewModel {
+    private static final int MIN_STEM = 4;
+
     private final Supplier<List<WindowAction>> source;
     private final Function<String, Optional<WindowAction>> actionForText;
     private final StringProperty filter = new SimpleStringProperty("");
@@ -71,6 +73,12 @@ public final class CommandPaletteViewModel {
     private static boolean matches(WindowAction action, List<String> words) {
         // the id lets English words be found in every language
         String name = (action.name() + " " + action.id()).toLowerCase(Locale.ROOT);
-        return words.stream().allMatch(name::contains);
+        // a longer form finds its stem, as "connection" finds "Connect"
+        List<String> stems = Stream.of(name.split("[^a-z]+"))
+                .filter(stem -> stem.length() >= MIN_STEM)
+                .toList();
+        return words.stream()
+                .allMatch(word ->
+                        name.contains(word) || stems.stream().anyMatch(stem -> word.matches(stem + "[a-z]{1,3}")));
     }
 }

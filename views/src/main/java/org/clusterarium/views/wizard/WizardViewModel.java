@@ -364,7 +364,9 @@ public final class WizardViewModel {
     public String intro(WizardRequest wanted) {
         boolean hasBus = moment.snapshot().get().topology().has(Capability.BUS);
         boolean differs = !hasBus && wanted.texts().has("intro.servers");
-        return wanted.texts().get(differs ? "intro.servers" : "intro");
+        boolean isLab = moment.deployment().get().flatMap(Deployment::lab).isPresent();
+        return wanted.texts()
+                .get(isLab && wanted.texts().has("intro.lab") ? "intro.lab" : differs ? "intro.servers" : "intro");
     }
 
     /** The wizard that is open. */

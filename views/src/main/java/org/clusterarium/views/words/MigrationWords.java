@@ -97,8 +97,10 @@ public final class MigrationWords {
                         ? "switch.end"
                         : preview.to().refusedReplication().isEmpty() ? "switch.back" : "switch.backByScan");
         List<String> lines = new ArrayList<>(List.of(texts.get("switch")));
-        steps.forEach(step -> lines.add("  " + lines.size() + ". "
-                + texts.get(step, preview.from().name(), preview.to().name())));
+        String target = preview.to().name();
+        String address = preview.to().movedMaster().orElse(target);
+        steps.forEach(step -> lines.add(
+                "  " + lines.size() + ". " + texts.get(step, preview.from().name(), target, address)));
         return lines;
     }
 

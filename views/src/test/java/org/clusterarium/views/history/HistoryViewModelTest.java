@@ -46,6 +46,15 @@ class HistoryViewModelTest {
     }
 
     @Test
+    void aSilenceFromBeforeTheStartGetsNoTimeOfLoss() {
+        List<IncidentFact> facts =
+                List.of(new IncidentFact.Gap(1_000_000, 0), new IncidentFact.NoAnswer(1_000_000, OptionalLong.empty()));
+        Incident silence = new Incident(1_000_000, OptionalLong.empty(), HealthState.UNKNOWN, facts, Map.of());
+
+        assertThat(words.headline(silence, 0)).startsWith("no server answered").endsWith("possibly before");
+    }
+
+    @Test
     void aSplitBrainIsWorseThanARefusalOfWrites() {
         OptionalLong end = OptionalLong.of(30_000_000);
         Incident refusal =

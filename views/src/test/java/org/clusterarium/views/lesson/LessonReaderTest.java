@@ -67,6 +67,9 @@ class LessonReaderTest {
         assertProblem(LESSON.replace("[(X)] A replica", "A replica"), 14);
         assertProblem(LESSON.replace("# Power", "Power"), 1);
         assertProblem(LESSON.replace("hosts: 4", "hosts: four"), 5);
+        assertProblem(LESSON.replace("hosts: 4", "masters: 0"), 5);
+        assertProblem(LESSON.replace("hosts: 4", "timeout: 5"), 5);
+        assertProblem(LESSON.replace("hosts: 4", "masters: 2").replace("lab: sentinel", "lab: cluster"), 5);
     }
 
     private static void assertProblem(String text, int line) {

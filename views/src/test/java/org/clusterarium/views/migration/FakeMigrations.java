@@ -73,6 +73,7 @@ final class FakeMigrations implements Migrations, Migrations.Sides, Migration {
                 0,
                 false,
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -27,6 +27,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
@@ -309,5 +310,16 @@ class StagedPlanViewModelTest {
         staged.stageSlots(SOME, HOST02_6381);
 
         assertThat(plan().preview().risks()).contains(new Risk.MovesBlocked(split));
+    }
+
+    @Test
+    void aRefusalOfTheServersIsShownBeforeApply() {
+        RefusedException refusal =
+                new RefusedException(PlanObstacle.KEYS_TOO_NEW, HOST01_6381, "Redis 8.8.0", HOST02_6381, "Redis 6.2.6");
+        port.refuseContents(refusal);
+
+        staged.stageSlots(SOME, HOST02_6381);
+
+        assertThat(staged.problem().get().flatMap(StagingProblem::reason)).contains(refusal.reason());
     }
 }

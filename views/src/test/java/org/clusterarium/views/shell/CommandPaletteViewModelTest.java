@@ -50,6 +50,14 @@ class CommandPaletteViewModelTest {
     }
 
     @Test
+    void aLongerFormFindsItsStemButAKeyDoesNot() {
+        palette.filter().set("killing");
+        assertThat(palette.matches().get()).extracting(WindowAction::id).containsExactly("kill", "key");
+        palette.filter().set("kill:7");
+        assertThat(palette.matches().get()).extracting(WindowAction::id).containsExactly("key");
+    }
+
+    @Test
     void anImpossibleActionDoesNotRun() {
         assertThat(actions.getFirst().runIfPossible()).isFalse();
         assertThat(actions.getLast().runIfPossible()).isTrue();

@@ -15,6 +15,7 @@ import org.clusterarium.app.engine.operation.run.ConfigurationChange;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
+import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.EmptyNode;
@@ -297,13 +298,18 @@ public final class NodeCommands {
                 paramLabel = "VERSION",
                 defaultValue = "",
                 description = {
-                    "Version that each server must have after its restart, such as 8.6.",
+                    "Version that each server must have after its restart, such as 8.6 or valkey-9.1.",
                     "Default: the version of the first server that comes back with another one."
                 })
         private String version = "";
 
         @Override
         protected ConnectionRequest servers() {
+            if (!version.isEmpty()) {
+                version = ReportedVersion.typed(version)
+                        .orElseThrow(() -> usageError(
+                                "--to-version needs a version such as 8.6 or valkey-9.1, not " + version + "."));
+            }
             return request(seeds.all);
         }
 

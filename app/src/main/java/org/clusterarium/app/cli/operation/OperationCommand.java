@@ -364,7 +364,8 @@ public abstract class OperationCommand extends ServerCommand {
             return true;
         } catch (RefusedException refused) {
             console.warn("it could not begin now: " + refused.getMessage());
-            return refused.reason().what() != PlanObstacle.NO_COMMAND;
+            return refused.reason().what() != PlanObstacle.NO_COMMAND
+                    && refused.reason().what() != PlanObstacle.OTHER_BUS;
         }
     }
 

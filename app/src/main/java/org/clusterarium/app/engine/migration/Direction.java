@@ -78,7 +78,7 @@ final class Direction implements AutoCloseable {
 
     private Optional<Notice> refusedWrites() {
         return target.isDenying() && !targetAccess.closed().isEmpty()
-                ? Optional.of(Notice.of(Notice.Kind.WRITES_REFUSED, to.name(), from.name()))
+                ? Optional.of(Notice.of(Notice.Kind.WRITES_REFUSED, to.name(), from.address()))
                 : Optional.empty();
     }
 

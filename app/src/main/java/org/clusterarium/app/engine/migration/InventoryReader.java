@@ -108,7 +108,8 @@ final class InventoryReader {
                 layout.addresses().stream()
                         .flatMap(master -> clock(master).stream())
                         .toList(),
-                side.unnamedMaster());
+                side.unnamedMaster(),
+                side.movedMaster());
     }
 
     /** Whether a master has run a script since it started. CONFIG RESETSTAT clears the counters, but not the cache. A master that reports neither may have. */

@@ -44,6 +44,7 @@ public final class Side {
     private final Set<NodeAddress> knownServers = new LinkedHashSet<>();
     private volatile List<String> recordedPlaces = List.of();
     private volatile boolean hasSentinels;
+    private volatile Optional<String> movedMaster = Optional.empty();
     private volatile Layout lastLayout = new Layout(false, List.of(), List.of());
     private volatile List<NodeId> nodes = List.of();
 
@@ -207,12 +208,18 @@ public final class Side {
     /** Returns the master of the last poll if the named addresses do not lead applications to it, as after a failover without Sentinels. Blocks. */
     Optional<String> movedMaster() {
         Layout layout = lastLayout;
-        return layout.addresses().stream()
-                .filter(master ->
-                        !layout.isCluster() && !hasSentinels && !seedRoles().contains("master"))
+        movedMaster = layout.addresses().stream()
                 .map(NodeAddress::hostAndPort)
                 .filter(master -> seeds.stream().map(NodeAddress::hostAndPort).noneMatch(master::equals))
+                .filter(master ->
+                        !layout.isCluster() && !hasSentinels && !seedRoles().contains("master"))
                 .findFirst();
+        return movedMaster;
+    }
+
+    /** What applications must connect to, by the last call of {@link #movedMaster}. The name of a connection is often the address of its first master. */
+    String address() {
+        return movedMaster.orElse(name);
     }
 
     private boolean areSeedsReplicas() {

@@ -15,8 +15,10 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Sends the queries that an operation depends on. A server that does not reply may only be busy, so the query is retried and its reply is never guessed. */
@@ -88,13 +90,21 @@ public final class ServerQuery {
         return views(replies.stream().map(CompletableFuture::join).toList());
     }
 
-    /** Parses replies to {@link #VIEW}; replies without a view are left out. */
+    /** Parses replies to {@link #VIEW}; replies without a readable view are left out, so that such a node can be removed. */
     public static List<NodeView> views(List<NodeReply> replies) {
         return replies.stream()
                 .flatMap(reply -> reply.text().stream())
-                .map(ClusterNodesParser::parse)
+                .flatMap(text -> readable(text).stream())
                 .flatMap(view -> view.myself().map(self -> new NodeView(self.id(), view)).stream())
                 .toList();
+    }
+
+    private static Optional<ClusterTopology> readable(String view) {
+        try {
+            return Optional.of(ClusterNodesParser.parse(view));
+        } catch (MalformedReplyException garbled) {
+            return Optional.empty();
+        }
     }
 
     /** The settings in replies to CONFIG GET, in their order. */

@@ -247,6 +247,26 @@ class JoiningTest {
     }
 
     @Test
+    void aNewcomerOfAProductWithAnotherBusIsRefused() {
+        TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 1, 0);
+        started.add(cluster);
+        RedisProcess other = RedisProcess.start(TestServer.VALKEY_9, "--cluster-enabled", "yes");
+        started.add(other);
+
+        assertThat(run(
+                        "add-node",
+                        other.address().hostAndPort(),
+                        cluster.addresses().get(0).hostAndPort(),
+                        "--dry-run"))
+                .isEqualTo(1);
+
+        assertThat(commands.said())
+                .contains("misread each other on the cluster bus")
+                .contains("Valkey 9.")
+                .contains("Redis 8.");
+    }
+
+    @Test
     void aReplicaKeepsItsMasterIfItCouldNotLogInToTheNextOne() {
         TestDeployment cluster = TestDeployment.cluster(2, 1);
         started.add(cluster);

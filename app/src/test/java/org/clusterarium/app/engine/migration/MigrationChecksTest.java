@@ -359,7 +359,9 @@ class MigrationChecksTest {
 
             migrate(0, "NEW " + named + " --resume --switch", "Switched to " + successor.hostAndPort());
 
-            assertThat(commands.said()).doesNotContain("must use " + named);
+            assertThat(commands.said())
+                    .contains("You send the applications to " + successor.hostAndPort())
+                    .doesNotContain("must use " + named);
         }
     }
 

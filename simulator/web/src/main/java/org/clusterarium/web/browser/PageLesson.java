@@ -54,6 +54,7 @@ final class PageLesson {
         boolean isBehind = player.isLive()
                 && player.momentMicros()
                         < Math.min(player.messageMicros(), one.run().endMicros().orElse(0));
+        one.updateResult();
         Optional<ExperimentRun.Result> result = one.result().filter(any -> !isBehind);
         JsonText json = new JsonText().begin('{').put("done", result.isPresent());
         json.put("problem", one.problem()).put("disturbs", disturbs);

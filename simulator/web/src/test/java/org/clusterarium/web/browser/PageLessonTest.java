@@ -53,6 +53,30 @@ class PageLessonTest {
     }
 
     @Test
+    void writesThatAreCountedAfterTheEndJoinTheOutcome() {
+        PageLab lab = lab(SIX);
+        PageLesson lesson = new PageLesson(lab, new PagePlayer(lab));
+        int number = lesson.begin("wait 3\nkill host01\nempty host01\nboot host01");
+        lab.runTo(lab.nowMicros() + 3_500_000);
+        assertThat(lesson.experiment(number, Locale.ENGLISH))
+                .contains("What happened")
+                .doesNotContain("were lost");
+
+        lab.runTo(lab.nowMicros() + 30_000_000);
+
+        assertThat(lesson.experiment(number, Locale.ENGLISH)).contains("were lost");
+    }
+
+    @Test
+    void flushedKeysAreCountedAsLostWithoutAnyFault() {
+        PageLab lab = lab(SIX);
+
+        play(lab, "wait 5\nredis-cli -h {1.ip} -p {1.port} flushall\nwait 3");
+
+        assertThat(lab.deployment().latest().probe().lost().orElse(0)).isGreaterThan(50);
+    }
+
+    @Test
     void emptyServersBecomeAClusterOnce() {
         PageLab lab = lab(SIX.unformed());
         assertThat(play(lab, "redis-cli -h {1.ip} -p {1.port} cluster info")).contains("cluster_known_nodes:1");

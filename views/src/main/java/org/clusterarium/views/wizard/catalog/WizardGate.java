@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Health;
+import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.operation.Operations;
@@ -74,7 +75,19 @@ public final class WizardGate {
                 .or(() -> health.get()
                         .filter(known -> known.isProvided() && needsOwnHosts)
                         .map(any -> texts.get("obstacle.provider")))
-                .or(() -> missing(kind));
+                .or(() -> missing(kind))
+                .or(() -> notInLab(kind));
+    }
+
+    /** Simulated nodes have no files, and reach no other server. A restore needs an empty cluster, which no lab stays. */
+    private Optional<String> notInLab(WizardKind kind) {
+        Optional<Lab> lab = moment.deployment().get().flatMap(Deployment::lab);
+        if (lab.isEmpty() || kind.group() != WizardKind.Group.DATA) {
+            return Optional.empty();
+        } else if (lab.get().seed().isPresent()) {
+            return Optional.of(texts.get("obstacle.simulation"));
+        }
+        return kind == WizardKind.RESTORE ? Optional.of(texts.get("obstacle.client")) : Optional.empty();
     }
 
     /** Whether the wizard is of any use for the servers that are shown. */

@@ -108,6 +108,10 @@ public final class ConnectView extends StackPane {
         seeds.setPrefRowCount(2);
         seeds.setWrapText(true);
         form.text("seeds", seeds, viewModel.seeds());
+        subscriptions.add(viewModel
+                .creating()
+                .subscribe(
+                        creates -> seeds.setPromptText(texts.get(creates ? "prompt.seeds.create" : "prompt.seeds"))));
         PasswordField password = new PasswordField();
         form.text("password", password, viewModel.password());
         viewModel.setOnPasswordNeeded(() -> focus(password));

@@ -13,6 +13,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.views.wizard.MultiChoice;
@@ -84,7 +85,11 @@ public final class MaintenanceViewModel extends WizardRequest {
         List<String> chosen = hosts.chosen().stream().map(HostOption::name).toList();
         boolean back = failBack.get();
         boolean single = purpose.get() != Purpose.HOST;
-        String wantedVersion = purpose.get() == Purpose.VERSION ? version.get().strip() : "";
+        String typed = purpose.get() == Purpose.VERSION ? version.get().strip() : "";
+        String wantedVersion = ReportedVersion.typed(typed).orElse("");
+        if (wantedVersion.isEmpty() && !typed.isEmpty()) {
+            return problem("version", "problem.version", typed);
+        }
         return chosen.isEmpty()
                 ? missing()
                 : planned(() -> single

@@ -25,9 +25,6 @@ import org.clusterarium.views.words.Messages;
 
 /** The dialog in which a lab is chosen, over the window. Esc closes it, Enter starts the lab. */
 public final class NewLabView extends StackPane {
-    private static final int MAX_HOSTS = 100;
-    private static final int MAX_MASTERS = 100;
-    private static final int MAX_REPLICAS = 5;
     private static final int MAX_SENTINELS = 21;
     private static final int MIN_MILLIS = 500;
     private static final int MAX_MILLIS = 60_000;
@@ -92,11 +89,11 @@ public final class NewLabView extends StackPane {
     }
 
     private void addFields() {
-        number("hosts", viewModel.hosts(), 1, MAX_HOSTS);
-        Spinner<Integer> masters = number("masters", viewModel.masters(), 1, MAX_MASTERS);
+        number("hosts", viewModel.hosts(), 1, NewLab.MAX_HOSTS);
+        Spinner<Integer> masters = number("masters", viewModel.masters(), 1, NewLab.MAX_MASTERS);
         range(masters).minProperty().bind(viewModel.minMasters());
         masters.disableProperty().bind(viewModel.kind().isEqualTo(NewLab.Kind.REPLICATION));
-        number("replicas", viewModel.replicas(), 0, MAX_REPLICAS);
+        number("replicas", viewModel.replicas(), 0, NewLab.MAX_REPLICAS);
         Spinner<Integer> sentinels = number("sentinels", viewModel.sentinels(), 0, MAX_SENTINELS);
         range(sentinels).minProperty().bind(viewModel.minSentinels());
         sentinels.disableProperty().bind(viewModel.kind().map(chosen -> chosen != NewLab.Kind.SENTINELS));

@@ -18,7 +18,9 @@ class WizardGateTest {
     void theGateSaysWhyNothingCanBeOpened() {
         WizardGate gate = new WizardGate(bench.moment(), Optional::empty, Locale.ENGLISH);
         assertThat(List.of(WizardKind.values()))
-                .allMatch(kind -> gate.obstacle(kind).isEmpty() || kind == WizardKind.CREATE);
+                .filteredOn(kind -> gate.obstacle(kind).isPresent())
+                .containsExactly(WizardKind.CREATE, WizardKind.RESTORE);
+        assertThat(gate.obstacle(WizardKind.RESTORE)).contains("the test client fills a lab");
         assertThat(gate.obstacle(WizardKind.CREATE)).contains("this is already a cluster");
         bench.moment().seek(SampleDeployment.START);
         assertThat(gate.obstacle(WizardKind.RESHARD)).contains("go live first");

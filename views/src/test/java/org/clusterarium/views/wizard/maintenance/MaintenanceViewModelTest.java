@@ -49,6 +49,9 @@ class MaintenanceViewModelTest {
                 .allMatch(step -> step instanceof PlanStep.VerifyRestart verify
                         && verify.version().equals("8.6")
                         && verify.nodes().size() == 1);
+
+        request.version().set("newest");
+        assertThat(bench.frame().currentPreview().get().draft()).isInstanceOf(WizardDraft.Problem.class);
     }
 
     /** With all servers on one host, nobody could take over while it is away. */

@@ -156,6 +156,7 @@ public final class MoveRisks {
     }
 
     private MoveContents find(ClusterTopology now, SurveyProgress progress) {
+        Preflight.requireSameBus(context);
         byServers(plan, capabilities).ifPresent(risks::add);
         plan.moves().stream()
                 .filter(move -> !capabilities.replacedFunctions(move).isEmpty())

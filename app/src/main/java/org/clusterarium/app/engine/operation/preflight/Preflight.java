@@ -20,7 +20,9 @@ import org.clusterarium.model.check.SlotCheck;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.Agreement;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -108,7 +110,37 @@ public final class Preflight {
         requireAccess(StepContext.ask(servers, plan, now, RunnerOptions.DEFAULT));
     }
 
+    /**
+     * Refuses new nodes that could not share the cluster bus with each other, or with the members. Blocks.
+     *
+     * @throws RefusedException naming both versions
+     */
+    static void requireSameBus(StepContext context) {
+        boolean hasNewcomer = context.plan().steps().stream()
+                .anyMatch(step -> step instanceof PlanStep.Meet meet
+                        && context.now().node(meet.node()).isEmpty());
+        if (!hasNewcomer || context.plan().kind() == PlanKind.UNDO) {
+            return;
+        }
+        Stream<NodeAddress> servers = context.plan().nodes().stream()
+                .flatMap(node -> addressOf(context.plan(), context.now(), node.id()).stream());
+        List<ReportedVersion> versions =
+                ServerQuery.askEach(context.gateway(), servers, NodeCommand.of("INFO", "server")).stream()
+                        .flatMap(reply -> ReportedVersion.of(InfoReply.of(reply)).stream())
+                        .distinct()
+                        .toList();
+        for (ReportedVersion one : versions) {
+            versions.stream()
+                    .filter(other -> !one.sharesBusWith(other))
+                    .findFirst()
+                    .ifPresent(other -> {
+                        throw new RefusedException(PlanObstacle.OTHER_BUS, one.toString(), other.toString());
+                    });
+        }
+    }
+
     private static void requireAccess(StepContext context) {
+        requireSameBus(context);
         Rights.require(context, context.plan().steps());
         if (context.plan().kind() != PlanKind.UNDO) {
             new LoginGuard(context.gateway(), context.plan(), context.now()).require();

@@ -48,6 +48,10 @@ final class RunProgress implements OperationListener {
     private volatile boolean isAttemptRunning;
     private volatile boolean byServers;
     private volatile boolean spansFailover;
+
+    /** Whether {@link #at} has reported a stall that has not ended yet. */
+    private volatile boolean hasStalled;
+
     private volatile long runningSinceNanos;
     private volatile long lastMoveNanos;
     private volatile long lastSlotNanos;
@@ -90,6 +94,7 @@ final class RunProgress implements OperationListener {
         lastMoveNanos = runningSinceNanos;
         lastSlotNanos = runningSinceNanos;
         baseline = new Baseline(runningSinceNanos, 0);
+        hasStalled = false;
         isAttemptRunning = true;
     }
 
@@ -111,6 +116,11 @@ final class RunProgress implements OperationListener {
     @Override
     public void progressed(Progress progress) {
         Progress last = latest;
+        if (last != null && endsStall(last, progress)) {
+            // the time of a stall, such as a paused simulation, says nothing about the rest
+            baseline = new Baseline(clock.getAsLong(), progress.slots() + progress.travelling());
+            hasStalled = false;
+        }
         if (last == null || last.slots() != progress.slots() || last.travelling() != progress.travelling()) {
             lastSlotNanos = clock.getAsLong();
             lastMoveNanos = lastSlotNanos;
@@ -123,6 +133,11 @@ final class RunProgress implements OperationListener {
         }
         latest = progress;
         listener.progressed(withEarlier(progress));
+    }
+
+    /** Servers that move slots themselves report nothing between their waves, which is no stall. */
+    private boolean endsStall(Progress last, Progress next) {
+        return hasStalled && !byServers && next.keys() > last.keys();
     }
 
     /** Reports what the operation waits for between two attempts; empty when the wait is over. */
@@ -191,6 +206,9 @@ final class RunProgress implements OperationListener {
                 && done < all
                 && !last.waitsForPerson()
                 && clock.getAsLong() - lastMoveNanos > STALL_NANOS;
+        if (isStalled) {
+            hasStalled = true;
+        }
         return new OperationProgress(
                 isRunning ? last.state() : now,
                 done,

@@ -138,7 +138,7 @@ final class ImportStep implements Step {
             if (page.items().size() == 2) {
                 return page.items();
             }
-            retry(io, Reason.of(PlanObstacle.SOURCE_LISTS_NOTHING, Reason.fromReply(page)));
+            retry(io, Reason.of(PlanObstacle.SOURCE_WITHHOLDS, Reason.fromReply(page)));
         }
     }
 

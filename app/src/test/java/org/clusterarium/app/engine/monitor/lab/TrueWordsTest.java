@@ -20,6 +20,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.FailoverStory;
@@ -27,6 +28,7 @@ import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.virtual.VirtualExperiment;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.MomentWriter;
 import org.clusterarium.views.chaos.StoryFormatter;
@@ -164,6 +166,24 @@ class TrueWordsTest {
         assertThat(story(lab)).anyMatch(line -> line.contains("has replaced A"));
         assertThat(headline(lab)).doesNotContain("Split brain");
         assertThat(phase(lab).looksWell()).isTrue();
+    }
+
+    @Test
+    void theSuccessorIsNamedWhileTheReplacedMasterRefusesWrites() {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        String cli = "redis-cli -h {1.ip} -p {1.port} config set ";
+        VirtualExperiment.play(
+                Experiment.read(
+                        cli + "min-replicas-to-write 1\n" + cli
+                                + "min-replicas-max-lag 1\ncut off host01\nuntil promoted\nwait 5",
+                        1),
+                lab,
+                90 * SECOND);
+
+        assertThat(new MomentWriter(Locale.ENGLISH)
+                        .write(lab.timeline(), lab.nowMicros())
+                        .whole())
+                .matches("A[23] is the master now. A answers, but refuses writes.\\s*");
     }
 
     @Test

@@ -111,6 +111,20 @@ class RunProgressTest {
     }
 
     @Test
+    void theTimeOfAStallDoesNotLengthenTheEstimate() {
+        progress.attemptStarted();
+        nanos += TimeUnit.SECONDS.toNanos(2);
+        report(2, 0, 100);
+        nanos += TimeUnit.SECONDS.toNanos(60);
+        assertThat(now().remainingMillis()).isEmpty();
+        report(3, 0, 150);
+        nanos += TimeUnit.SECONDS.toNanos(2);
+        report(5, 0, 250);
+
+        assertThat(now().remainingMillis()).hasValue(5_000);
+    }
+
+    @Test
     void aMoveCanStandStillBeforeItsFirstSlot() {
         progress.attemptStarted();
         report(0, 0, 0);
