@@ -52,6 +52,11 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
                 && findings.stream().anyMatch(ReplicationFinding.MasterLostKeys.class::isInstance);
     }
 
+    /** Whether nothing is known against a failover, but the checks could not prove that it would work. */
+    public boolean isFailoverUnproven() {
+        return isProvided() || findings.stream().anyMatch(SentinelFinding.RightsHidden.class::isInstance);
+    }
+
     /** Whether the servers belong to a managed service, so that this program cannot tell what follows a failure. */
     public boolean isProvided() {
         return findings.stream().anyMatch(ReplicationFinding.ProviderFailsOver.class::isInstance);

@@ -49,6 +49,10 @@ public record Inventory(
         List<Clock> clocks,
         Optional<String> unnamedMaster,
         Optional<String> movedMaster) {
+    /** What applications must connect to: the name of the deployment, or its master if that name leads to a replica. */
+    public String address() {
+        return movedMaster.orElse(name);
+    }
 
     /**
      * The ACL users of the masters, as far as the masters report them.

@@ -62,7 +62,6 @@ public enum Remedy {
                     MOVE_TOO_SLOW,
                     GIVES_NO_ANSWER,
                     UNREACHABLE,
-                    SILENT,
                     OWNER_DEAD,
                     MASTER_HANGS,
                     NOT_ACCEPTED,

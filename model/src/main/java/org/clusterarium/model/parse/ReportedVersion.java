@@ -30,7 +30,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
             Pattern.compile("([0-9]{1,4})\\.([0-9]{1,4})(?:\\.([0-9]{1,4}))?(?:[^0-9].*)?");
 
     private static final Pattern TYPED =
-            Pattern.compile("(?:(redis|valkey|clusterarium)[ -]*)?v?([0-9]+(?:\\.[0-9]+){0,2})");
+            Pattern.compile("(?:(redis|valkey|clusterarium)[ -]*)?v?([0-9]{1,4}(?:\\.[0-9]{1,4}){1,2})");
 
     /** Reads the version from the server section of INFO; empty if it is missing. Valkey and our own node also report a redis_version, for compatibility. */
     public static Optional<ReportedVersion> of(InfoReply info) {
@@ -53,7 +53,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
     /**
      * Reads a version that a user has typed, in the form that {@link #is} takes: {@code Valkey-9.1} becomes {@code valkey 9.1}.
      *
-     * @return empty if the text is no version
+     * @return empty if the text is no version. A major number alone is none, because data formats change with minor releases
      */
     public static Optional<String> typed(String text) {
         return Optional.of(TYPED.matcher(text.strip().toLowerCase(Locale.ROOT)))

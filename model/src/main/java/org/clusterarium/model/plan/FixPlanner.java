@@ -39,6 +39,9 @@ public final class FixPlanner {
     /** Stands for the unowned slots while they are distributed. */
     private static final NodeId UNOWNED = new NodeId("0".repeat(NodeId.LENGTH));
 
+    private static final Set<PlanObstacle> KEEPS_SLOTS_LOST =
+            Set.of(PlanObstacle.OWNER_SILENT, PlanObstacle.OWNER_REPLACEABLE, PlanObstacle.HEIR_EMPTIED);
+
     private final SlotDamage damage;
     private final FixRequest request;
     private final Map<List<SlotRepair.Action>, BitSet> slotsByRepair = new LinkedHashMap<>();
@@ -147,6 +150,7 @@ public final class FixPlanner {
                 .forEach((owner, slots) ->
                         slots.minus(inQuestion).stream().forEach(slot -> repair(slot, SlotRepair.ofContested(owner))));
         distributeUnowned();
+        postponeMovesDuringOutage();
         PlanBuilder plan = builder();
         addTakeovers(plan);
         addEpochs(plan);
@@ -175,6 +179,27 @@ public final class FixPlanner {
             plan.awaitAgreement(Projection.after(damage.merged, steps).memberCount());
         }
         return new FixPlan(plan.build(), left);
+    }
+
+    /** Leaves slots whose keys must move while slots of a lost master stay unrepaired. MIGRATE would get CLUSTERDOWN, and the failed plan would block the next one. */
+    private void postponeMovesDuringOutage() {
+        if (slotsByReason.keySet().stream().noneMatch(why -> KEEPS_SLOTS_LOST.contains(why.what()))) {
+            return;
+        }
+        new LinkedHashMap<>(slotsByRepair)
+                .forEach((actions, slots) -> refusingSource(actions).ifPresent(source -> {
+                    slotsByRepair.remove(actions);
+                    slots.stream().forEach(slot -> leaveUnrepaired(slot, PlanObstacle.AFTER_OUTAGE, source));
+                }));
+    }
+
+    private Optional<NodeId> refusingSource(List<SlotRepair.Action> actions) {
+        return actions.stream()
+                .filter(action ->
+                        action.kind() == SlotRepair.Kind.MOVE_SLOTS || action.kind() == SlotRepair.Kind.MOVE_KEYS)
+                .map(SlotRepair.Action::node)
+                .filter(source -> request.observation().factsOf(source).isClusterDown())
+                .findFirst();
     }
 
     /** Whether keys move after the slots of a failed master were claimed. Nodes answer CLUSTERDOWN until they have heard of the claim. */

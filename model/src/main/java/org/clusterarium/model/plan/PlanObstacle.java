@@ -100,6 +100,7 @@ public enum PlanObstacle {
 
     // what a repair does not touch
     TARGET_SILENT("{0}: these slots are moving to {1}, which does not answer and may have keys"),
+    AFTER_OUTAGE("{0}: {1} cannot move their keys while the cluster is down. Repair the lost slots first"),
     OWNER_REPLACEABLE("{0}: their owner {1} does not answer. One of its replicas can take over"),
     OWNER_SILENT("{0}: their owner {1} does not answer. It may come back with the keys"),
     HEIR_EMPTIED(
@@ -123,7 +124,6 @@ public enum PlanObstacle {
     MASTER_SILENT("{0}: its master does not answer"),
 
     // why a server cannot become a member
-    SILENT("{0} does not answer: {1}"),
     NO_CLUSTER_NODE("{0} is not a cluster node. Start it with cluster-enabled yes"),
     TELLS_NOTHING("{0} does not report its details: {1}"),
     LOGS_IN_OTHERWISE(

@@ -22,6 +22,7 @@ import org.clusterarium.model.topology.InstanceReport.DownState;
  * @param successors the replica that would take over; several, sorted by address, if their offsets will decide. If successors block the failover, only those are
  *     listed
  * @param unfit why each of the other replicas could not, by address; those that could are left out
+ * @param areRightsHidden whether a successor does not tell if the Sentinels may promote it
  */
 public record FailoverOutlook(
         Obstacle hindrance,
@@ -31,7 +32,8 @@ public record FailoverOutlook(
         int quorum,
         int spare,
         List<NodeAddress> successors,
-        Map<NodeAddress, ReplicaFitness> unfit) {
+        Map<NodeAddress, ReplicaFitness> unfit,
+        boolean areRightsHidden) {
 
     /** Why there would be no failover. */
     public enum Obstacle {
@@ -78,7 +80,7 @@ public record FailoverOutlook(
                         .thenComparing(one -> !one.master().replicas().isEmpty())
                         .thenComparing(one -> !rejectsAllReplicas(one.master())));
         if (best.isEmpty()) {
-            return new FailoverOutlook(Obstacle.UNKNOWN, 0, 0, 0, 0, 0, List.of(), Map.of());
+            return new FailoverOutlook(Obstacle.UNKNOWN, 0, 0, 0, 0, 0, List.of(), Map.of(), false);
         }
         MasterReport master = best.get().master();
         // an attempt without a promotable replica does not count as under way: it will end at the selection step
@@ -108,7 +110,10 @@ public record FailoverOutlook(
                 master.settings().quorum(),
                 spare(opinions),
                 successors(master, reports, obstacle),
-                unfit);
+                unfit,
+                ReplicaFitness.firstChoices(master).stream()
+                        .anyMatch(choice ->
+                                reports.promotionCheck(choice.instance()).hidesRights()));
     }
 
     /** The leader's REPLICAOF closes the links of all Sentinels to a replica. For a moment, the others then find no replica that they could promote. */

@@ -40,6 +40,11 @@ public record NewLab(
     public static final int MIN_TIMEOUT_MILLIS = 100;
     public static final int MAX_TIMEOUT_MILLIS = 600_000;
 
+    /** The highest first port. Bus ports are 10000 higher, and those of Sentinels 20000; they must exist for 100 nodes of a host. */
+    public static int maxPort(boolean hasSentinels) {
+        return hasSentinels ? 45_435 : 55_435;
+    }
+
     /** A lab that is named after its shape. */
     public NewLab(
             Kind kind,

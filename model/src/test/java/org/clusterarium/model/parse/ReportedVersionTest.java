@@ -17,7 +17,15 @@ class ReportedVersionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8.6,8.6", "Valkey-9.1,valkey 9.1", "REDIS 8.8.0,redis 8.8.0", "v8,8", "banana,", "8.x,"})
+    @CsvSource({
+        "8.6,8.6",
+        "Valkey-9.1,valkey 9.1",
+        "REDIS 8.8.0,redis 8.8.0",
+        "v8.0,8.0",
+        "valkey-9,",
+        "banana,",
+        "8.x,"
+    })
     void aTypedVersionIsRead(String text, String expected) {
         assertThat(ReportedVersion.typed(text)).isEqualTo(Optional.ofNullable(expected));
     }

@@ -42,9 +42,6 @@ public record LabOptions(
     /** The offset from a server's port to that of the Sentinel on its host, as from 6379 to 26379. */
     static final int SENTINEL_PORT_OFFSET = 20_000;
 
-    /** Bus ports are 10000 higher and must exist, for every node of a host. */
-    private static final int HIGHEST_BASE_PORT = 55_435;
-
     /** Creates options for a cluster whose nodes behave like the default version, Redis 7.0. */
     public LabOptions(int hosts, int masters, int replicas, int basePort, long nodeTimeoutMillis) {
         this(hosts, masters, replicas, basePort, nodeTimeoutMillis, ServerVersion.REDIS_7_0.label());
@@ -78,8 +75,8 @@ public record LabOptions(
         requireRange("replicas", replicas, 0, NewLab.MAX_REPLICAS);
         require(masters * (replicas + 1) <= NewLab.MAX_NODES, "a lab has at most " + NewLab.MAX_NODES + " nodes");
         require(
-                basePort >= 0 && basePort <= highestBasePort(sentinels),
-                "base port must be 0 (free ports) or 1 to " + highestBasePort(sentinels) + ", not " + basePort);
+                basePort >= 0 && basePort <= NewLab.maxPort(sentinels > 0),
+                "base port must be 0 (free ports) or 1 to " + NewLab.maxPort(sentinels > 0) + ", not " + basePort);
         require(
                 nodeTimeoutMillis >= NewLab.MIN_TIMEOUT_MILLIS && nodeTimeoutMillis <= NewLab.MAX_TIMEOUT_MILLIS,
                 "node timeout must be " + NewLab.MIN_TIMEOUT_MILLIS + " to " + NewLab.MAX_TIMEOUT_MILLIS
@@ -122,10 +119,6 @@ public record LabOptions(
 
     private static void requireRange(String name, int value, int min, int max) {
         require(value >= min && value <= max, name + " must be " + min + " to " + max + ", not " + value);
-    }
-
-    private static int highestBasePort(int sentinels) {
-        return sentinels > 0 ? HIGHEST_BASE_PORT - SENTINEL_PORT_OFFSET / 2 : HIGHEST_BASE_PORT;
     }
 
     /** Whether it is one master with its replicas, and no Sentinel. */

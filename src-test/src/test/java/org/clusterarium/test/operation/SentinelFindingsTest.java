@@ -74,6 +74,13 @@ class SentinelFindingsTest {
             assertThat(doctor.findings(1)).containsExactly("SentinelRightsMissing");
             group.server(2, "ACL", "SETUSER", "default", "-acl|dryrun");
             assertThat(doctor.findings(1)).containsExactly("SentinelRightsHidden");
+            group.server(3, "ACL", "SETUSER", "default", "-acl|dryrun");
+            assertThat(doctor.program
+                            .run("sentinel", "check", group.sentinelAddress(1))
+                            .output())
+                    .contains("if the Sentinels have the rights there", "A failover could not be checked")
+                    .doesNotContain("Would fail over: yes");
+            group.server(3, "ACL", "SETUSER", "default", "+acl|dryrun");
             group.server(2, "ACL", "SETUSER", "default", "+acl|dryrun", "-client|list");
             assertThat(doctor.findings(1)).containsExactly("SentinelRightsHidden");
             group.server(2, "ACL", "SETUSER", "default", "+client|list", "+slaveof");

@@ -71,7 +71,7 @@ final class SentinelMomentWriter {
             String refusal = messages.get("moment.readOnly", String.join(", ", refusing), refusing.size());
             return new MomentSentence(
                     successorOfRefusing(shown, names)
-                            .map(master -> messages.get("moment.group.fenced", master, refusal))
+                            .map(master -> messages.get("moment.group.fenced", master, refusing.getFirst()))
                             .orElse(refusal),
                     "");
         }
@@ -234,10 +234,14 @@ final class SentinelMomentWriter {
                 .orElse("");
     }
 
-    /** The master that the latest failover chose, if it answers and only other servers refuse writes. Empty if the Sentinels watch several masters. */
+    /** The master that the latest failover chose, if it answers while other Sentinels name masters that refuse writes. Empty if the Sentinels watch several masters. */
     private static Optional<String> successorOfRefusing(DeploymentSnapshot shown, NodeNames names) {
         return shown.sentinels().masterNames().stream()
                 .filter(any -> shown.sentinels().masterNames().size() == 1)
+                .filter(any -> shown.sentinels().namedMasters().stream()
+                        .map(AddressId::of)
+                        .toList()
+                        .containsAll(shown.refusals().keySet()))
                 .flatMap(name -> shown.sentinels().leading(name).stream())
                 .map(opinion -> AddressId.of(opinion.master().instance().address()))
                 .filter(master -> shown.answers(master) && !shown.refusals().containsKey(master))

@@ -86,7 +86,7 @@ public final class HealthWords {
         if (found.isEmpty() && verdict.suppression().workUntilMicros() > 0) {
             return announced(verdict);
         }
-        return found.isEmpty() && verdict.health().isProvided()
+        return found.isEmpty() && verdict.health().isFailoverUnproven()
                 ? findings(names::of).meaning(verdict.health())
                 : found;
     }

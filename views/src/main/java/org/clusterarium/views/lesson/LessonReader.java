@@ -212,11 +212,9 @@ public final class LessonReader {
                         lineOfSetting.getOrDefault("lab", settingsLine), Mistake.UNKNOWN_LAB, wanted);
         };
         NewLab usual = kind.defaults();
-        int masters = number(
-                "masters",
-                usual.masters(),
-                kind == NewLab.Kind.SENTINELS ? 1 : NewLab.MIN_CLUSTER_MASTERS,
-                NewLab.MAX_MASTERS);
+        boolean isWatched = kind == NewLab.Kind.SENTINELS;
+        int masters =
+                number("masters", usual.masters(), isWatched ? 1 : NewLab.MIN_CLUSTER_MASTERS, NewLab.MAX_MASTERS);
         return new NewLab(
                 usual.kind(),
                 kind != NewLab.Kind.SERVERS
@@ -224,11 +222,11 @@ public final class LessonReader {
                 number("hosts", usual.hosts(), 1, NewLab.MAX_HOSTS),
                 masters,
                 number("replicas", usual.replicas(), 0, Math.min(NewLab.MAX_REPLICAS, NewLab.MAX_NODES / masters - 1)),
-                number("sentinels", usual.sentinels(), 0, NewLab.MAX_SENTINELS),
+                number("sentinels", usual.sentinels(), isWatched ? 1 : 0, isWatched ? NewLab.MAX_SENTINELS : 0),
                 number("timeout", usual.timeoutMillis(), NewLab.MIN_TIMEOUT_MILLIS, NewLab.MAX_TIMEOUT_MILLIS),
                 number("seed", 0),
                 "",
-                number("port", 0),
+                number("port", 0, 0, NewLab.maxPort(isWatched)),
                 Optional.ofNullable(settings.get("password")));
     }
 

@@ -231,7 +231,7 @@ final class RunningPane extends VBox {
             VBox steps = Parts.column("migration-lines");
             command.textProperty().bindBidirectional(model.redirect());
             command.setPromptText(parts.texts.get("redirect.prompt"));
-            Label label = paragraph(parts.texts.get("redirect", plan.to().name()), "strong");
+            Label label = paragraph(parts.texts.get("redirect", plan.to().address()), "strong");
             label.setLabelFor(command);
             getChildren().add(steps);
             plan.notices().forEach(notice -> getChildren().add(parts.notice(notice)));
@@ -244,7 +244,7 @@ final class RunningPane extends VBox {
                 getChildren().addAll(parts.notice(risk), stopped);
             });
             Button go = parts.button("switch", model::switchOver, "accent");
-            go.setText(parts.texts.get("button.switch.to", plan.to().name()));
+            go.setText(parts.texts.get("button.switch.to", plan.to().address()));
             getChildren().add(PageParts.row(parts.button("cancel-switch", model::cancelSwitch), go));
             Runnable update = () -> go.setDisable(!model.canSwitch());
             updates = Subscription.combine(

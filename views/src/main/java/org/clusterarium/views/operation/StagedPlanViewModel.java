@@ -444,7 +444,7 @@ public final class StagedPlanViewModel {
                             MoveContents contents = found.withFindings(plan.get(), findings.get());
                             staged.set(staged.get().map(one -> one.with(contents, moment.moveRates())));
                         } else if (Failures.cause(failure) instanceof RefusedException refused) {
-                            showProblem(StagingProblem.of(StagingProblem.Kind.IMPOSSIBLE, refused));
+                            showProblem(StagingProblem.of(StagingProblem.Kind.CANNOT_BEGIN, refused));
                         }
                     }
                 }));

@@ -15,6 +15,8 @@ public record StagingProblem(Kind kind, Optional<Reason> reason) {
         /** What was asked for cannot be planned. */
         IMPOSSIBLE,
 
+        /** The servers could not carry out the staged plan as they are now. */
+        CANNOT_BEGIN,
         /** The operation was not begun. */
         NOT_STARTED
     }

@@ -15,8 +15,11 @@ import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** Operations that an earlier session left unfinished: asked for when a deployment is opened. Needs no toolkit. */
+/** Operations that an earlier session left unfinished: asked for when a deployment is opened, and again while there is one. Needs no toolkit. */
 public final class UnfinishedOperationsViewModel {
+    /** Another process can end an operation at any time. */
+    private static final long RELOAD_MICROS = 5_000_000;
+
     private final MomentViewModel moment;
     private final LatestRequest request;
     private final Runnable onBegun;
@@ -24,6 +27,7 @@ public final class UnfinishedOperationsViewModel {
     private final ReadOnlyObjectWrapper<Optional<StagingProblem>> problem =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
+    private long loadedMicros;
 
     /** @param onBegun called when an operation is resumed or rolled back */
     UnfinishedOperationsViewModel(MomentViewModel moment, Executor windowThread, Runnable onBegun) {
@@ -34,6 +38,11 @@ public final class UnfinishedOperationsViewModel {
             pending.set(List.of());
             problem.set(Optional.empty());
             reload();
+        });
+        moment.snapshot().subscribe(now -> {
+            if (!pending.get().isEmpty() && !busy.get() && now.timeMicros() - loadedMicros >= RELOAD_MICROS) {
+                reload();
+            }
         });
     }
 
@@ -69,7 +78,14 @@ public final class UnfinishedOperationsViewModel {
     void reload() {
         request.cancel();
         busy.set(false);
-        moment.operations().ifPresent(port -> request.await(port.unfinished(), pending::set));
+        loadedMicros = moment.snapshot().get().timeMicros();
+        moment.operations()
+                .ifPresent(port -> request.await(port.unfinished(), found -> {
+                    // an equal list would rebuild the buttons, and lose a click
+                    if (!found.equals(pending.get())) {
+                        pending.set(found);
+                    }
+                }));
     }
 
     private void decide(Function<Operations, CompletionStage<?>> decision) {

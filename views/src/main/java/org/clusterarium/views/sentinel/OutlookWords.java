@@ -28,8 +28,11 @@ public final class OutlookWords {
             return texts.get("outlook.alone", outlook.quorum());
         }
         List<String> successors = outlook.successors().stream().map(names).toList();
+        boolean isUnproven = outlook.hindrance() == FailoverOutlook.Obstacle.NONE && outlook.areRightsHidden();
         return texts.get(
-                "outlook." + outlook.hindrance().name(),
+                isUnproven
+                        ? "outlook.unproven"
+                        : "outlook." + outlook.hindrance().name(),
                 successors(successors),
                 outlook.spare(),
                 outlook.usable(),

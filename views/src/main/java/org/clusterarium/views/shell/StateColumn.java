@@ -82,7 +82,7 @@ final class StateColumn extends VBox {
                 showsNextFailure
                         && health.verdict()
                                 .get()
-                                .filter(verdict -> verdict.health().isProvided())
+                                .filter(verdict -> verdict.health().isFailoverUnproven())
                                 .isEmpty());
         if (showsNextFailure) {
             next.pulse(elapsedWallMicros);

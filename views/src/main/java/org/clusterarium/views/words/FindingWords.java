@@ -221,13 +221,13 @@ public final class FindingWords {
         return texts.get("severity." + severity.name());
     }
 
-    /** What the state means for clients. For a managed service, it promises nothing about failures. */
+    /** What the state means for clients. It promises nothing about failures that could not be checked. */
     public String meaning(Health health) {
         if (health.hasLostKeys()) {
             return texts.get("state.lost");
         }
-        return health.state() == HealthState.HEALTHY && health.isProvided()
-                ? texts.get("state.provided")
+        return health.state() == HealthState.HEALTHY && health.isFailoverUnproven()
+                ? texts.get(health.isProvided() ? "state.provided" : "state.unproven")
                 : meaning(health.state());
     }
 

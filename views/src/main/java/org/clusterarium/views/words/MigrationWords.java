@@ -97,10 +97,9 @@ public final class MigrationWords {
                         ? "switch.end"
                         : preview.to().refusedReplication().isEmpty() ? "switch.back" : "switch.backByScan");
         List<String> lines = new ArrayList<>(List.of(texts.get("switch")));
-        String target = preview.to().name();
-        String address = preview.to().movedMaster().orElse(target);
+        Inventory target = preview.to();
         steps.forEach(step -> lines.add(
-                "  " + lines.size() + ". " + texts.get(step, preview.from().name(), target, address)));
+                "  " + lines.size() + ". " + texts.get(step, preview.from().name(), target.name(), target.address())));
         return lines;
     }
 

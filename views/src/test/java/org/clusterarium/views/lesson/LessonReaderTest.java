@@ -69,6 +69,8 @@ class LessonReaderTest {
         assertProblem(LESSON.replace("hosts: 4", "hosts: four"), 5);
         assertProblem(LESSON.replace("hosts: 4", "masters: 0"), 5);
         assertProblem(LESSON.replace("hosts: 4", "timeout: 5"), 5);
+        assertProblem(LESSON.replace("hosts: 4", "port: 50000"), 5);
+        assertProblem(LESSON.replace("hosts: 4", "sentinels: 0"), 5);
         assertProblem(LESSON.replace("hosts: 4", "masters: 2").replace("lab: sentinel", "lab: cluster"), 5);
     }
 

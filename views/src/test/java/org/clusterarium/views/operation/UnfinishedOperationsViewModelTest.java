@@ -7,6 +7,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -76,5 +77,16 @@ class UnfinishedOperationsViewModelTest {
                 .contains(Reason.of(PlanObstacle.SAID, "the journal is locked"));
         assertThat(left.pending().get()).hasSize(1);
         assertThat(left.busy().get()).isFalse();
+    }
+
+    @Test
+    void anOperationThatAnotherProcessHasEndedGoes() {
+        port.leftBehind();
+
+        remote.setNow(SampleDeployment.END);
+        moment.goLive();
+        moment.pulse(0);
+
+        assertThat(left.pending().get()).isEmpty();
     }
 }

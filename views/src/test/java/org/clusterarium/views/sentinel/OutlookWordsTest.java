@@ -15,7 +15,7 @@ class OutlookWordsTest {
         List<NodeAddress> addresses =
                 Stream.of(heirs).map(host -> new NodeAddress(host, 6379, 0)).toList();
         return new OutlookWords(language)
-                .verdict(new FailoverOutlook(FailoverOutlook.Obstacle.NONE, 3, 3, 2, 2, 1, addresses, Map.of()));
+                .verdict(new FailoverOutlook(FailoverOutlook.Obstacle.NONE, 3, 3, 2, 2, 1, addresses, Map.of(), false));
     }
 
     @Test
@@ -30,7 +30,15 @@ class OutlookWordsTest {
     @Test
     void aSuccessorInALabHasItsName() {
         FailoverOutlook outlook = new FailoverOutlook(
-                FailoverOutlook.Obstacle.NONE, 3, 3, 2, 2, 1, List.of(NodeAddress.of("127.0.0.12", 6379)), Map.of());
+                FailoverOutlook.Obstacle.NONE,
+                3,
+                3,
+                2,
+                2,
+                1,
+                List.of(NodeAddress.of("127.0.0.12", 6379)),
+                Map.of(),
+                false);
 
         assertThat(new OutlookWords(Locale.ENGLISH).verdict(outlook, address -> "A2"))
                 .contains("yes, to A2.");

@@ -126,7 +126,7 @@ public final class HealthReport {
         details.run();
         console.println(
                 health.state() == HealthState.HEALTHY
-                        ? "[OK] " + (health.isProvided() ? words.meaning(health) : healthy)
+                        ? "[OK] " + (health.isFailoverUnproven() ? words.meaning(health) : healthy)
                         : mark(health.state()) + words.state(health.state()));
     }
 

@@ -74,7 +74,7 @@ public final class ImportCommand extends OperationCommand.Throttled {
         try {
             filled = OutsideServer.databases(cluster.session().gateway().forPolling(), source);
         } catch (RefusedException refused) {
-            if (refused.reason().what() == PlanObstacle.SILENT) {
+            if (refused.reason().what() == PlanObstacle.GIVES_NO_ANSWER) {
                 throw refused;
             }
             throw new RefusedException(

@@ -308,7 +308,7 @@ public final class NodeCommands {
             if (!version.isEmpty()) {
                 version = ReportedVersion.typed(version)
                         .orElseThrow(() -> usageError(
-                                "--to-version needs a version such as 8.6 or valkey-9.1, not " + version + "."));
+                                "--to-version needs two numbers, as in 8.6 or valkey-9.1, not " + version + "."));
             }
             return request(seeds.all);
         }

@@ -212,7 +212,7 @@ public abstract class SentinelCommand extends OperationCommand {
             Session atMaster = session.views().isEmpty() ? session.at(server()) : session;
             if (atMaster.views().isEmpty()) {
                 throw new RefusedException(
-                        PlanObstacle.SILENT,
+                        PlanObstacle.GIVES_NO_ANSWER,
                         server().hostAndPort(),
                         session.ask(server(), "PING").complaint());
             }
@@ -232,7 +232,7 @@ public abstract class SentinelCommand extends OperationCommand {
         private static NodeAddress livingMaster(Session session, NodeAddress server) {
             NodeReply role = session.ask(server, "INFO", "replication");
             if (role instanceof NodeReply.Unreachable silent) {
-                throw new RefusedException(PlanObstacle.SILENT, server.hostAndPort(), silent.reason());
+                throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, server.hostAndPort(), silent.reason());
             }
             InfoReply info = InfoReply.of(role);
             info.text("master_host").ifPresent(host -> {

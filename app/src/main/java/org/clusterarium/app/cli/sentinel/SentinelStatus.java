@@ -77,7 +77,7 @@ final class SentinelStatus {
         Optional<MasterReport> master = reports.leading(name).map(leading -> leading.master());
         return new Master(
                 name,
-                outlook.hindrance() == FailoverOutlook.Obstacle.NONE,
+                outlook.hindrance() == FailoverOutlook.Obstacle.NONE && !outlook.areRightsHidden(),
                 outlook.hindrance(),
                 words.verdict(outlook),
                 outlook.spare(),

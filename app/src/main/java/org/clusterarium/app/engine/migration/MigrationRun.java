@@ -64,6 +64,8 @@ public final class MigrationRun implements Migration {
     /** The master that applications must use, if the name of their side does not lead to it. */
     private Optional<String> movedMaster = Optional.empty();
 
+    private List<NodeAddress> usedMasters = List.of();
+
     /** A switch that the user has asked for. */
     private static final class SwitchRequest {
         private final String redirect;
@@ -116,6 +118,7 @@ public final class MigrationRun implements Migration {
                     Objects.requireNonNull(direction).step();
                     permission.run();
                     switchIfDue(Objects.requireNonNull(direction));
+                    followMaster();
                     from.retryOpen();
                     if (from.hasOutdatedFiles()) {
                         from.updateFiles().forEach(progress::note);
@@ -264,6 +267,17 @@ public final class MigrationRun implements Migration {
         // check the replicas only after the pause, because one can need seconds to catch up
         from.side().replicaWarnings().forEach(progress::note);
         cleanUpAfterSwitch(next);
+    }
+
+    /** Tells applications where to write after each failover on their side since the switch. */
+    private void followMaster() {
+        List<NodeAddress> masters = from.side().lastLayout().addresses();
+        if (!masters.isEmpty()
+                && !masters.equals(usedMasters)
+                && folder.record().switches() > 0) {
+            usedMasters = masters;
+            noteMovedMaster(from.side().movedMaster());
+        }
     }
 
     private void noteMovedMaster(Optional<String> master) {

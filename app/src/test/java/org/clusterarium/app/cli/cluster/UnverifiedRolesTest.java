@@ -3,6 +3,7 @@ package org.clusterarium.app.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
@@ -190,6 +192,34 @@ class UnverifiedRolesTest {
                 .isEqualTo(1);
         assertThat(commands.execute("cluster", "fix", name(master), "--yes", "--json"))
                 .isEqualTo(1);
+    }
+
+    @Test
+    void anOpenSlotWaitsForTheRepairOfLostSlots() {
+        TestDeployment cluster = keep(TestDeployment.cluster(3, 0));
+        RedisProcess source = cluster.server(0);
+        RedisProcess target = cluster.server(1);
+        source.ask("SET", "bar", "1");
+        String slot = Integer.toString(HashSlot.of("bar".getBytes(StandardCharsets.UTF_8)));
+        target.ask("CLUSTER", "SETSLOT", slot, "IMPORTING", source.ask("CLUSTER", "MYID"));
+        source.ask("CLUSTER", "SETSLOT", slot, "MIGRATING", target.ask("CLUSTER", "MYID"));
+        cluster.server(2).kill();
+        Await.until(
+                "the cluster is down",
+                60,
+                () -> (source.ask("CLUSTER", "INFO") + target.ask("CLUSTER", "INFO"))
+                                .split("cluster_state:fail", -1)
+                                .length
+                        == 3);
+
+        assertThat(commands.execute("cluster", "fix", name(source), "--yes")).isEqualTo(1);
+        assertThat(commands.said()).contains("cannot move their keys while the cluster is down");
+
+        assertThat(commands.execute(
+                        "cluster", "fix", name(source), "--with-unreachable-masters", "--forget-failed", "--yes"))
+                .as(commands.said())
+                .isZero();
+        assertThat(target.ask("GET", "bar")).isEqualTo("1");
     }
 
     @Test

@@ -117,7 +117,7 @@ public final class JoinCandidates {
         String where = address.hostAndPort();
         NodeReply infoReply = reply(address, "INFO");
         if (infoReply instanceof NodeReply.Unreachable lost) {
-            throw new RefusedException(PlanObstacle.SILENT, where, lost.reason());
+            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, where, lost.reason());
         }
         InfoReply info = InfoReply.parse(infoReply.text().orElseThrow(() -> unusableReply(where, infoReply)));
         NodeInfo figures = NodeInfo.of(info);
@@ -150,7 +150,7 @@ public final class JoinCandidates {
     private ClusterTopology view(NodeAddress address, String where) {
         NodeReply nodes = reply(address, "CLUSTER", "NODES");
         if (nodes instanceof NodeReply.Unreachable lost) {
-            throw new RefusedException(PlanObstacle.SILENT, where, lost.reason());
+            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, where, lost.reason());
         }
         if (nodes.isUnknownCommand()
                 || nodes instanceof NodeReply.Error failure

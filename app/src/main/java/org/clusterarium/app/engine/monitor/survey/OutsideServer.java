@@ -43,7 +43,9 @@ public final class OutsideServer {
         return reply.text()
                 .map(info -> InfoReply.parse(info).keysByDatabase())
                 .orElseThrow(() -> new RefusedException(
-                        reply instanceof NodeReply.Unreachable ? PlanObstacle.SILENT : PlanObstacle.TELLS_NOTHING,
+                        reply instanceof NodeReply.Unreachable
+                                ? PlanObstacle.GIVES_NO_ANSWER
+                                : PlanObstacle.TELLS_NOTHING,
                         server.hostAndPort(),
                         reply.complaint()));
     }

@@ -183,7 +183,7 @@ class TrueWordsTest {
         assertThat(new MomentWriter(Locale.ENGLISH)
                         .write(lab.timeline(), lab.nowMicros())
                         .whole())
-                .matches("A[23] is the master now. A answers, but refuses writes.\\s*");
+                .matches("A[23] is the master now, but a Sentinel still sends clients to A.\\s*");
     }
 
     @Test
