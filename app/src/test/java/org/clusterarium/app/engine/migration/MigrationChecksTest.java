@@ -392,4 +392,23 @@ class MigrationChecksTest {
             assertThat(running.status().trouble().map(Notice::kind)).contains(Kind.WRITES_REFUSED);
         }
     }
+
+    @Test
+    void applicationsAreSentToTheMasterAfterEachFailoverSinceTheSwitch() throws Exception {
+        try (MigrationServers pair = MigrationServers.pair(TestServer.REDIS_7);
+                Running running = new Running(migrations, old, pair)) {
+            running.switchOver();
+            running.awaitFollowing();
+            List<NodeAddress> both = pair.all();
+            for (List<NodeAddress> roles : List.of(both, both.reversed())) {
+                Await.until(
+                        "the failover begins",
+                        () -> pair.at(roles.getFirst(), "FAILOVER").isOk());
+                String successor = roles.getLast().hostAndPort();
+                running.await(
+                        "the address " + successor,
+                        () -> running.status().address().equals(successor));
+            }
+        }
+    }
 }

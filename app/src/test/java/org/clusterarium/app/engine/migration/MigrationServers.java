@@ -58,6 +58,10 @@ final class MigrationServers implements AutoCloseable {
         return new MigrationServers(TestDeployment.replicated(version, 0, options(List.of(), options)), false, 1);
     }
 
+    static MigrationServers pair(TestServer version) {
+        return new MigrationServers(TestDeployment.replicated(version, 1, options(List.of())), false, 1);
+    }
+
     static MigrationServers cluster(TestServer version, int masters, boolean withReplicas, String... options) {
         TestDeployment cluster = TestDeployment.cluster(
                 version,
