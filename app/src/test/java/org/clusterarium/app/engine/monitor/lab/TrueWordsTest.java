@@ -84,7 +84,7 @@ class TrueWordsTest {
         play(lab, new Fault.KillNode(lab.nodes().getFirst().id()), 1);
 
         assertThat(standing(lab).health().findings()).noneMatch(ServiceFinding.NoMaster.class::isInstance);
-        assertThat(headline(lab)).contains("The Sentinels will promote");
+        assertThat(headline(lab)).contains("The Sentinels will try to promote");
     }
 
     @Test
