@@ -50,9 +50,11 @@ public final class CommandPaletteViewModel {
                         filter.get().strip().toLowerCase(Locale.ROOT).split("\\s+"))
                 .filter(word -> !word.isEmpty())
                 .toList();
+        List<WindowAction> all = source.get();
+        boolean triesStems = all.stream().noneMatch(action -> matches(action, words, false));
         matches.set(Stream.concat(
-                        source.get().stream()
-                                .filter(action -> matches(action, words))
+                        all.stream()
+                                .filter(action -> matches(action, words, triesStems))
                                 // lessons come after the actions that they teach
                                 .sorted(Comparator.comparing((WindowAction action) ->
                                                 action.obstacle().isPresent())
@@ -70,12 +72,12 @@ public final class CommandPaletteViewModel {
         return words.stream().allMatch(word -> name.contains(" " + word));
     }
 
-    private static boolean matches(WindowAction action, List<String> words) {
+    /** @param triesStems whether a longer form finds its stem, as "connection" finds "Connect" */
+    private static boolean matches(WindowAction action, List<String> words, boolean triesStems) {
         // the id lets English words be found in every language
         String name = (action.name() + " " + action.id()).toLowerCase(Locale.ROOT);
-        // a longer form finds its stem, as "connection" finds "Connect"
         List<String> stems = Stream.of(name.split("[^a-z]+"))
-                .filter(stem -> stem.length() >= MIN_STEM)
+                .filter(stem -> triesStems && stem.length() >= MIN_STEM)
                 .toList();
         return words.stream()
                 .allMatch(word ->

@@ -18,7 +18,6 @@ import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Sends the queries that an operation depends on. A server that does not reply may only be busy, so the query is retried and its reply is never guessed. */
@@ -81,29 +80,32 @@ public final class ServerQuery {
         return replies.stream().map(CompletableFuture::join).toList();
     }
 
-    /** How nodes see the cluster now; those that do not answer are left out. Blocks. */
+    /** How nodes see the cluster now; those without a readable answer are left out. Blocks. */
     public static List<NodeView> views(ClusterGateway gateway, Stream<NodeAddress> nodes) {
         List<CompletableFuture<NodeReply>> replies = nodes.map(node -> gateway.send(node, VIEW)
                         .exceptionally(lost -> new NodeReply.Nil())
                         .toCompletableFuture())
                 .toList();
-        return views(replies.stream().map(CompletableFuture::join).toList());
+        return replies.stream()
+                .flatMap(reply -> viewIfReadable(reply.join()).stream())
+                .toList();
     }
 
-    /** Parses replies to {@link #VIEW}; replies without a readable view are left out, so that such a node can be removed. */
+    /** Parses replies to {@link #VIEW}; replies without a view are left out. */
     public static List<NodeView> views(List<NodeReply> replies) {
         return replies.stream()
                 .flatMap(reply -> reply.text().stream())
-                .flatMap(text -> readable(text).stream())
+                .map(ClusterNodesParser::parse)
                 .flatMap(view -> view.myself().map(self -> new NodeView(self.id(), view)).stream())
                 .toList();
     }
 
-    private static Optional<ClusterTopology> readable(String view) {
+    /** A step must stop at a reply that it cannot read, but such a node must not keep a stopped operation from ending. */
+    static List<NodeView> viewIfReadable(NodeReply reply) {
         try {
-            return Optional.of(ClusterNodesParser.parse(view));
+            return views(List.of(reply));
         } catch (MalformedReplyException garbled) {
-            return Optional.empty();
+            return List.of();
         }
     }
 
