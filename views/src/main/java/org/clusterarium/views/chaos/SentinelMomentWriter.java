@@ -236,13 +236,15 @@ final class SentinelMomentWriter {
 
     /** The master that the latest failover chose, if it answers while other Sentinels name masters that refuse writes. Empty if the Sentinels watch several masters. */
     private static Optional<String> successorOfRefusing(DeploymentSnapshot shown, NodeNames names) {
-        return shown.sentinels().masterNames().stream()
-                .filter(any -> shown.sentinels().masterNames().size() == 1)
-                .filter(any -> shown.sentinels().namedMasters().stream()
-                        .map(AddressId::of)
-                        .toList()
-                        .containsAll(shown.refusals().keySet()))
-                .flatMap(name -> shown.sentinels().leading(name).stream())
+        SentinelReports sentinels = shown.sentinels();
+        List<NodeId> named =
+                sentinels.namedMasters().stream().map(AddressId::of).toList();
+        if (sentinels.masterNames().size() != 1
+                || !named.containsAll(shown.refusals().keySet())) {
+            return Optional.empty();
+        }
+        return sentinels.masterNames().stream()
+                .flatMap(name -> sentinels.leading(name).stream())
                 .map(opinion -> AddressId.of(opinion.master().instance().address()))
                 .filter(master -> shown.answers(master) && !shown.refusals().containsKey(master))
                 .filter(master -> shown.topology()

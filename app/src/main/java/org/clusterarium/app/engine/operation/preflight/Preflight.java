@@ -111,7 +111,7 @@ public final class Preflight {
     }
 
     /**
-     * Refuses new nodes that could not share the cluster bus with each other, or with the members. Blocks.
+     * Refuses new nodes that could not share the cluster bus with each other, or with the members. A server that does not tell its version passes. Blocks.
      *
      * @throws RefusedException naming both versions
      */
@@ -130,12 +130,11 @@ public final class Preflight {
                         .distinct()
                         .toList();
         for (ReportedVersion one : versions) {
-            versions.stream()
-                    .filter(other -> !one.sharesBusWith(other))
-                    .findFirst()
-                    .ifPresent(other -> {
-                        throw new RefusedException(PlanObstacle.OTHER_BUS, one.toString(), other.toString());
-                    });
+            for (ReportedVersion other : versions) {
+                if (!one.sharesBusWith(other)) {
+                    throw new RefusedException(PlanObstacle.OTHER_BUS, one.toString(), other.toString());
+                }
+            }
         }
     }
 
