@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.OneShotClient;
@@ -80,6 +81,11 @@ public final class OwnLabs implements Labs, AutoCloseable {
 
     @Override
     public void start(NewLab wanted) {
+        start(wanted, running::warn);
+    }
+
+    @Override
+    public void start(NewLab wanted, Consumer<String> onFailure) {
         Messages texts = running.texts();
         Thread.ofVirtual().name("lab-starter").start(() -> {
             try {
@@ -93,7 +99,8 @@ public final class OwnLabs implements Labs, AutoCloseable {
                     run(wanted.title(), options, texts);
                 }
             } catch (LabStartException | InterruptedException | RuntimeException e) {
-                running.warn(texts.get("lab.notStarted", String.valueOf(e.getMessage())));
+                String reason = texts.get("lab.notStarted", String.valueOf(e.getMessage()));
+                window.onWindowThread(() -> onFailure.accept(reason));
             }
         });
     }

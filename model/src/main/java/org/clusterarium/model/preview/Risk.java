@@ -407,6 +407,11 @@ public sealed interface Risk {
     @Rated(Level.MEDIUM)
     record SentinelLacksPassword(NodeId master, String name) implements Risk {}
 
+    /** A server does not tell whether the Sentinels may promote it. If they may not, writes stop until the failover is called off. */
+    @WireName("SentinelRightsUnknown")
+    @Rated(Level.MEDIUM)
+    record SentinelRightsUnknown(NodeId server) implements Risk {}
+
     /**
      * A Sentinel that does not answer misses the new master. When it returns, it can make that one a replica.
      *

@@ -254,6 +254,7 @@ final class RiskAssessor {
                 assessSuccessor(failover.master(), failover.replica());
                 risks.addAll(
                         new SuccessorRisks(picture, failover.master(), failover.replica()).assess(failover.mode()));
+                new SentinelRisks(plan, picture).of(failover).forEach(this::addOnce);
             }
             case SentinelStep other ->
                 new SentinelRisks(plan, picture).of(other).forEach(this::addOnce);

@@ -15,6 +15,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.SentinelReports;
 
 /** Finds the risks of steps that change what Sentinels watch or know. */
@@ -34,6 +35,10 @@ final class SentinelRisks {
             case SentinelStep.Monitor monitor
             when picture.factsOf(AddressId.of(monitor.master())).logins().needsPassword() ->
                 List.of(new Risk.SentinelLacksPassword(AddressId.of(monitor.master()), monitor.name()));
+            case SentinelStep.FailOver failover
+            when reports.trials()
+                    .getOrDefault(failover.replica(), PromotionCheck.FINE)
+                    .hidesRights() -> List.of(new Risk.SentinelRightsUnknown(failover.replica()));
             case SentinelStep.Reset reset -> ofReset(reset);
             case SentinelStep.Set set -> ofQuorum(set);
             case SentinelStep.Remove remove

@@ -31,6 +31,7 @@ import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.Sentinels;
 import org.clusterarium.model.topology.SlotSet;
@@ -58,6 +59,21 @@ class SentinelPlannerTest {
         assertThat(plan.steps())
                 .containsExactly(
                         new SentinelStep.FailOver(NAME, server(3), server(1), FailoverMode.ORDERLY, 50, true, ALL));
+    }
+
+    @Test
+    void aPreviewSaysThatTheSuccessorHidesTheRightsOfTheSentinels() {
+        SentinelReports open = new Sentinels(3).reports();
+        SentinelReports hidden = open.with(Map.of(server(3), new PromotionCheck("", Set.of(), Set.of(), false, true)));
+
+        assertThat(risksOfFailover(hidden)).contains(new Risk.SentinelRightsUnknown(server(3)));
+        assertThat(risksOfFailover(open)).noneMatch(Risk.SentinelRightsUnknown.class::isInstance);
+    }
+
+    private static List<Risk> risksOfFailover(SentinelReports reports) {
+        ClusterPicture picture = picture(new Sentinels(3)).with(new Watching(reports, Map.of()));
+        return PlanPreview.of(SentinelPlanner.failOver(picture, NAME, Optional.empty()), picture, MoveRates.DEFAULT)
+                .risks();
     }
 
     @Test

@@ -80,6 +80,10 @@ class SentinelFindingsTest {
                             .output())
                     .contains("if the Sentinels have the rights there", "A failover could not be checked")
                     .doesNotContain("Would fail over: yes");
+            assertThat(doctor.program
+                            .run("sentinel", "failover", group.sentinelAddress(1), "--dry-run")
+                            .output())
+                    .contains("cannot check whether the Sentinels have the rights to promote");
             group.server(3, "ACL", "SETUSER", "default", "+acl|dryrun");
             group.server(2, "ACL", "SETUSER", "default", "+acl|dryrun", "-client|list");
             assertThat(doctor.findings(1)).containsExactly("SentinelRightsHidden");

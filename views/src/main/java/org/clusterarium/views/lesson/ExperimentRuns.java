@@ -4,8 +4,10 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -16,6 +18,9 @@ final class ExperimentRuns {
 
     private final Map<Experiment, ExperimentDriver> drivers = new IdentityHashMap<>();
     private final Set<Experiment> failed = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** The indexes of the pages whose experiment the user has turned past. */
+    private final NavigableSet<Integer> skippedPages = new TreeSet<>();
+
     private long droppedEndMicros;
 
     Optional<ExperimentDriver> of(Experiment experiment) {
@@ -32,6 +37,7 @@ final class ExperimentRuns {
 
     void put(Experiment experiment, ExperimentDriver driver) {
         failed.remove(experiment);
+
         drivers.put(experiment, driver);
     }
 
@@ -68,6 +74,23 @@ final class ExperimentRuns {
                 .forEach(ExperimentDriver::skip);
     }
 
+    void noteSkipped(int page) {
+        skippedPages.add(page);
+    }
+
+    void noteBegun(int page) {
+        skippedPages.remove(page);
+    }
+
+    boolean hasSkippedBefore(int page) {
+        return skippedPages.lower(page) != null;
+    }
+
+    /** Whether the user has skipped a wait of an experiment. */
+    boolean hasSkippedCondition() {
+        return drivers.values().stream().anyMatch(driver -> driver.run().hasSkippedCondition());
+    }
+
     /** Whether the last run of an experiment has not failed. One that has failed would probably fail again, so a presentation goes past it. */
     boolean isPossible(Experiment experiment) {
         return !failed.contains(experiment);
@@ -86,6 +109,8 @@ final class ExperimentRuns {
     void keepThoseOf(Lesson revised) {
         droppedEndMicros = lastEndMicros();
         drivers.keySet().removeIf(experiment -> !revised.has(experiment));
+        skippedPages.removeIf(page -> page >= revised.pages().size()
+                || revised.pages().get(page).experiment().isEmpty());
     }
 
     /** When the last experiment ended, by the lab's clock, even if a revision has dropped it; 0 if none has ended. */
@@ -98,6 +123,7 @@ final class ExperimentRuns {
     void clear() {
         drivers.clear();
         failed.clear();
+        skippedPages.clear();
         droppedEndMicros = 0;
     }
 }

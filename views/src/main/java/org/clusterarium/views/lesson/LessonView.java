@@ -1,10 +1,8 @@
 package org.clusterarium.views.lesson;
 
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -47,9 +45,6 @@ public final class LessonView extends VBox {
     private final Subscription updates;
     private boolean wasAsking;
 
-    /** The experiments that the user has turned past, by the index of their page. */
-    private final NavigableMap<Integer, Experiment> skipped = new TreeMap<>();
-
     /** @param texts of the bundle {@code Lesson} */
     public LessonView(LessonViewModel viewModel, Messages texts) {
         this.viewModel = viewModel;
@@ -87,7 +82,7 @@ public final class LessonView extends VBox {
         SteadyScroll.of(scroll);
         VBox.setVgrow(scroll, Priority.ALWAYS);
         back = button("back", () -> viewModel.turnPage(-1));
-        next = button("next", this::turnForward);
+        next = button("next", viewModel::leavePage);
         back.setGraphic(new FontIcon("mdi2c-chevron-left"));
         next.setGraphic(new FontIcon("mdi2c-chevron-right"));
         List.of(back, next).forEach(turn -> turn.setContentDisplay(ContentDisplay.TEXT_ONLY));
@@ -124,37 +119,8 @@ public final class LessonView extends VBox {
         updates.unsubscribe();
     }
 
-    /** The present problem, or else a warning that holds for all later pages too. */
-    private String problemText() {
-        boolean hasSkipped = viewModel.lesson().get().stream()
-                .flatMap(given -> given.pages().stream())
-                .flatMap(page -> page.experiment().flatMap(viewModel::run).stream())
-                .anyMatch(ExperimentRun::hasSkippedCondition);
-        String present = viewModel.problem().get();
-        if (!present.isEmpty()) {
-            return present;
-        }
-        skipped.values()
-                .removeIf(experiment -> viewModel.run(experiment).isPresent()
-                        || viewModel
-                                .lesson()
-                                .get()
-                                .filter(given -> given.has(experiment))
-                                .isEmpty());
-        return skipped.lowerKey(viewModel.page().get()) != null
-                ? texts.get("skipped")
-                : hasSkipped ? texts.get("skipped.wait") : "";
-    }
-
-    private void turnForward() {
-        viewModel
-                .pendingExperiment()
-                .ifPresent(experiment -> skipped.put(viewModel.page().get(), experiment));
-        viewModel.turnPage(1);
-    }
-
     private void show() {
-        problem.setText(problemText());
+        problem.setText(viewModel.warning(texts));
         Parts.show(problem, !problem.getText().isEmpty());
         Optional<Lesson> given = viewModel.lesson().get();
         if (given.isEmpty()) {
@@ -326,7 +292,7 @@ public final class LessonView extends VBox {
         });
         begin.getStyleClass().add("accent");
         begin.setDisable(!viewModel.isReady());
-        return Parts.row("lesson-row", begin, line(viewModel.isReady() ? "" : texts.get("starting")));
+        return Parts.row("lesson-row", begin, line(viewModel.isStarting() ? texts.get("starting") : ""));
     }
 
     /** Whether <i>Start</i> is in sight. Page Down then presses it, though commands may follow below. */

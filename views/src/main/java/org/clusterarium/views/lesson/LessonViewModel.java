@@ -27,8 +27,6 @@ import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
-import org.clusterarium.model.watch.NewLab;
-import org.clusterarium.model.watch.Terminal;
 import org.clusterarium.views.chaos.MomentSentence;
 import org.clusterarium.views.lesson.Lesson.Choice;
 import org.clusterarium.views.lesson.Lesson.Page;
@@ -40,7 +38,7 @@ public final class LessonViewModel {
     private static final long REFRESH_MICROS = 100_000;
 
     private final MomentViewModel moment;
-    private final ObservableValue<Optional<Labs>> labs;
+    private final LessonLab lab;
     private final Executor windowThread;
     private final ReadOnlyObjectWrapper<Optional<Lesson>> lesson = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyBooleanWrapper beside = new ReadOnlyBooleanWrapper();
@@ -52,19 +50,17 @@ public final class LessonViewModel {
     private final IntegerProperty waited = new SimpleIntegerProperty();
     private final Votes votes = new Votes();
     private final ExperimentRuns runs = new ExperimentRuns();
-    private Optional<Deployment> lab = Optional.empty();
     private IntPredicate scroll = direction -> false;
     private List<String> shownCommands = List.of();
     private Optional<Challenge.Judge> judge = Optional.empty();
     private Optional<ChallengeViewModel> attempt = Optional.empty();
-    private Optional<NewLab> awaitedLab = Optional.empty();
     private boolean wasRunning;
     private long untilRefreshMicros;
 
     /** @param labs where labs are started, empty while none can be */
     public LessonViewModel(MomentViewModel moment, ObservableValue<Optional<Labs>> labs, Executor windowThread) {
         this.moment = moment;
-        this.labs = labs;
+        this.lab = new LessonLab(labs);
         this.windowThread = windowThread;
         moment.deployment().subscribe(this::adoptLabIfOurs);
     }
@@ -208,48 +204,58 @@ public final class LessonViewModel {
 
     /** Starts the lab in a later task. When a lab ends, the window first switches to another open one, which the lesson must not mistake for its own. */
     private void startLab() {
-        windowThread.execute(() -> lesson.get()
-                .ifPresent(given -> labs.getValue().ifPresent(port -> {
-                    awaitedLab = Optional.of(given.lab().withTitle(given.title()));
-                    awaitedLab.ifPresent(port::start);
-                })));
+        windowThread.execute(() ->
+                lesson.get().ifPresent(given -> lab.start(given.lab().withTitle(given.title()), this::changed)));
     }
 
     private void endLab() {
-        awaitedLab = Optional.empty();
         attempt = Optional.empty();
-        lab.ifPresent(own -> labs.getValue().ifPresent(port -> port.end(own)));
-        lab = Optional.empty();
+        lab.end();
     }
 
     private void adoptLabIfOurs(Optional<Deployment> deployment) {
-        if (deployment.isPresent()
-                && awaitedLab.isPresent()
-                && labs.getValue().orElseThrow().isStartedFor(deployment.get(), awaitedLab.get())) {
-            awaitedLab = Optional.empty();
-            lab = deployment;
+        if (deployment.isPresent() && lab.adopt(deployment.get())) {
             changed();
         }
         updateBeside();
     }
 
     private void updateBeside() {
-        boolean isAway = lab.isPresent()
-                && moment.deployment()
-                        .get()
-                        .filter(other -> !lab.get().equals(other))
-                        .isPresent();
+        Optional<Deployment> shown = moment.deployment().get();
+        boolean isAway = isReady() && shown.isPresent() && !shown.equals(lab.get());
         beside.set(lesson.get().isPresent() && !isAway);
     }
 
-    /** Whether a lab is still open; the user may have ended it. */
-    private boolean isOpen(Deployment own) {
-        return labs.getValue().filter(port -> port.canEnd(own)).isPresent();
+    /** Whether the lesson still waits for its lab. False once the lab runs, or could not be started. */
+    boolean isStarting() {
+        return !isReady() && lab.failure().isEmpty();
+    }
+
+    /**
+     * The present problem, or else a warning that holds for all later pages too; empty if there is neither.
+     *
+     * @param texts of the bundle {@code Lesson}
+     */
+    String warning(Messages texts) {
+        if (!problem.get().isEmpty()) {
+            return problem.get();
+        } else if (!lab.failure().isEmpty()) {
+            return lab.failure();
+        } else if (runs.hasSkippedBefore(page.get())) {
+            return texts.get("skipped");
+        }
+        return runs.hasSkippedCondition() ? texts.get("skipped.wait") : "";
+    }
+
+    /** Turns to the next page, and remembers an experiment that was not run. */
+    void leavePage() {
+        pendingExperiment().ifPresent(experiment -> runs.noteSkipped(page.get()));
+        turnPage(1);
     }
 
     /** Whether the lesson's lab has started, so that experiments can run. */
     public boolean isReady() {
-        return lab.isPresent();
+        return lab.get().isPresent();
     }
 
     /** Changes made here do not rebuild the page, so that a field keeps the focus while the teacher types. */
@@ -304,8 +310,9 @@ public final class LessonViewModel {
     public Optional<ChallengeViewModel> attempt() {
         if (attempt.isEmpty() && lesson.get().isPresent() && pendingExperiment().isEmpty() && !isRunning()) {
             long since = runs.lastEndMicros();
-            attempt = lab.flatMap(
-                    own -> current().challenge().map(goal -> new ChallengeViewModel(goal, own, since, this::changed)));
+            attempt = lab.get()
+                    .flatMap(own ->
+                            current().challenge().map(goal -> new ChallengeViewModel(goal, own, since, this::changed)));
         }
         return attempt;
     }
@@ -320,8 +327,7 @@ public final class LessonViewModel {
     /** Types a command for the lab; the picture shows its effect. */
     void type(String line) {
         moment.goLive();
-        lab.flatMap(own -> labs.getValue().flatMap(port -> port.terminal(own)))
-                .ifPresent(terminal -> terminal.type(line));
+        lab.terminal().ifPresent(terminal -> terminal.type(line));
     }
 
     /** One more vote for an answer, counted from 1; does nothing if there is none of this number. */
@@ -339,7 +345,7 @@ public final class LessonViewModel {
     /** The commands of an experiment, with the addresses of the lab; none before it is there. */
     List<String> commands(Experiment experiment) {
         Optional<NodeAddress> started = run(experiment).flatMap(ExperimentRun::started);
-        return lab.stream()
+        return lab.get().stream()
                 .flatMap(own -> experiment.steps().stream()
                         .filter(Experiment.Type.class::isInstance)
                         .map(step -> NodeReferences.preview(((Experiment.Type) step).line(), own, started)))
@@ -348,7 +354,8 @@ public final class LessonViewModel {
 
     /** A text with the addresses of the lab in place of its placeholders, as soon as they are known. */
     String withAddresses(String text) {
-        return lab.map(own -> NodeReferences.preview(text, own, Optional.empty()))
+        return lab.get()
+                .map(own -> NodeReferences.preview(text, own, Optional.empty()))
                 .orElse(text);
     }
 
@@ -359,7 +366,7 @@ public final class LessonViewModel {
 
     /** The lab of the lesson; empty while it starts. */
     Optional<Deployment> lab() {
-        return lab;
+        return lab.get();
     }
 
     /** What an experiment has led to so far; empty before it begins. */
@@ -380,16 +387,20 @@ public final class LessonViewModel {
 
     /** Starts an experiment. */
     public void begin(Experiment experiment) {
-        lab.ifPresent(own -> {
+        lab.get().ifPresent(own -> {
             if (moment.deployment().get().filter(own::equals).isPresent()) {
                 moment.goLive();
             }
             problem.set("");
-            Optional<Terminal> terminal = labs.getValue().flatMap(port -> port.terminal(own));
+            runs.noteBegun(page.get());
             runs.put(
                     experiment,
                     new ExperimentDriver(
-                            experiment, own, terminal, windowThread::execute, failure -> giveUp(experiment, failure)));
+                            experiment,
+                            own,
+                            lab.terminal(),
+                            windowThread::execute,
+                            failure -> giveUp(experiment, failure)));
             changed();
         });
     }
@@ -419,7 +430,7 @@ public final class LessonViewModel {
      * failed experiment, or a condition after two minutes. Otherwise, while one runs, or waits for its lab, it only scrolls and ends a pause.
      */
     public void goForward() {
-        lab.ifPresent(own -> runs.skipHopeless(own.nowMicros()));
+        lab.get().ifPresent(own -> runs.skipHopeless(own.nowMicros()));
         if (isRunning() && !moment.playing().get()) {
             moment.togglePlaying();
         }
@@ -435,11 +446,11 @@ public final class LessonViewModel {
         Optional<Lesson> following = lesson.get()
                 .filter(given -> page.get() == given.pages().size() - 1)
                 .flatMap(LessonCatalog::after);
-        Runnable leavePage = () -> following.ifPresentOrElse(this::open, () -> turnPage(1));
+        Runnable moveOn = () -> following.ifPresentOrElse(this::open, () -> turnPage(1));
         pendingExperiment()
                 .filter(runs::isPossible)
                 .ifPresentOrElse(
-                        this::begin, isAsking() ? () -> reveal(current().choices()) : leavePage);
+                        this::begin, isAsking() ? () -> reveal(current().choices()) : moveOn);
     }
 
     Optional<Experiment> pendingExperiment() {
@@ -458,11 +469,11 @@ public final class LessonViewModel {
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
         untilRefreshMicros -= elapsedWallMicros;
-        if (untilRefreshMicros > 0 || lab.isEmpty()) {
+        if (untilRefreshMicros > 0 || !isReady()) {
             return;
         }
         untilRefreshMicros = REFRESH_MICROS;
-        if (!isOpen(lab.get())) {
+        if (lab.isGone()) {
             // the user has ended the lab, without which no experiment can run
             close();
             return;
@@ -485,7 +496,7 @@ public final class LessonViewModel {
             changed();
         }
         attempt.ifPresent(ChallengeViewModel::refresh);
-        long now = lab.get().nowMicros();
+        long now = lab.get().orElseThrow().nowMicros();
         waited.set(lesson.get()
                 .flatMap(given -> current().experiment())
                 .flatMap(this::run)

@@ -40,6 +40,7 @@ final class ReplicationOutlook implements OutageForecaster {
         List<Line> lines = new ArrayList<>();
         int paused = 0;
         int gone = 0;
+        boolean isUnproven = false;
         for (ClusterNode master : snapshot.topology().masters()) {
             boolean dies = dying.contains(master.id());
             Optional<String> name = survivingReports
@@ -65,11 +66,13 @@ final class ReplicationOutlook implements OutageForecaster {
                                 words.verdict(
                                         outlook, names.hasLabNames() ? names::ofAddress : NodeAddress::hostAndPort))));
             }
+            isUnproven |= dies && outlook.areRightsHidden();
             paused += dies && isReplaced ? 1 : 0;
             gone += dies && !isReplaced ? 1 : 0;
         }
         Damage worst = gone > 0 ? Damage.GONE : paused > 0 ? Damage.PAUSE : Damage.NONE;
-        return new Outlook(worst, texts.get("group." + worst.name(), gone > 0 ? gone : paused), lines);
+        String key = worst == Damage.PAUSE && isUnproven ? "group.unproven" : "group." + worst.name();
+        return new Outlook(worst, texts.get(key, gone > 0 ? gone : paused), lines);
     }
 
     /** The reports that the surviving Sentinels would give after the failure. */

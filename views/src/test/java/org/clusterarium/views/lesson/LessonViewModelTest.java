@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.deployment.Fault;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class LessonViewModelTest {
     private final List<Object> asked = new ArrayList<>();
+    private final List<Consumer<String>> failures = new ArrayList<>();
     private boolean isLabOpen = true;
     private Executor windowThread = Runnable::run;
     private final MomentViewModel moment = new MomentViewModel();
@@ -38,6 +40,12 @@ class LessonViewModelTest {
                 @Override
                 public void start(NewLab wanted) {
                     asked.add(wanted);
+                }
+
+                @Override
+                public void start(NewLab wanted, Consumer<String> onFailure) {
+                    start(wanted);
+                    failures.add(onFailure);
                 }
 
                 @Override
@@ -90,6 +98,42 @@ class LessonViewModelTest {
 
         assertThat(lesson.lab()).contains(sample);
         assertThat(lesson.isBeside().get()).isTrue();
+    }
+
+    @Test
+    void aLabThatCannotStartIsNoLongerAwaitedUntilTheLessonStartsAgain() {
+        Messages texts = Messages.of(LessonView.class, "Lesson", Locale.ENGLISH);
+        lesson.open(given());
+        assertThat(lesson.isStarting()).isTrue();
+
+        failures.getFirst().accept("The disk is full");
+        lesson.turnPage(1);
+        assertThat(lesson.isStarting()).isFalse();
+        assertThat(lesson.warning(texts)).isEqualTo("The disk is full");
+
+        lesson.startAgain();
+        assertThat(lesson.isStarting()).isTrue();
+        assertThat(lesson.warning(texts)).isEmpty();
+    }
+
+    @Test
+    void aSkippedExperimentIsNamedOnLaterPagesUntilTheLessonStartsAgain() {
+        Messages texts = Messages.of(LessonView.class, "Lesson", Locale.ENGLISH);
+        lesson.open(given());
+        moment.deployment().set(Optional.of(sample));
+        while (lesson.pendingExperiment().isEmpty()) {
+            lesson.leavePage();
+        }
+        assertThat(lesson.warning(texts)).isEmpty();
+
+        lesson.leavePage();
+        assertThat(lesson.warning(texts)).startsWith("You skipped an experiment");
+        lesson.turnPage(-1);
+        assertThat(lesson.warning(texts)).isEmpty();
+
+        lesson.startAgain();
+        lesson.turnPage(given().pages().size());
+        assertThat(lesson.warning(texts)).isEmpty();
     }
 
     @Test

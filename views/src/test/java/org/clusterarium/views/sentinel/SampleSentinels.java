@@ -12,11 +12,13 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.recording.Recording;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
@@ -31,8 +33,18 @@ public final class SampleSentinels {
     private SampleSentinels() {}
 
     public static RecordedDeployment recorded() {
+        return recorded(snapshot());
+    }
+
+    /** The same group, but the replica that would take over does not tell the rights of the Sentinels. */
+    public static RecordedDeployment withHiddenRights() {
+        PromotionCheck hidden = new PromotionCheck("", Set.of(), Set.of(), false, true);
+        return recorded(snapshot().with(snapshot().sentinels().with(Map.of(AddressId.of(server(2)), hidden))));
+    }
+
+    private static RecordedDeployment recorded(DeploymentSnapshot snapshot) {
         RecordedTimeline timeline = new RecordedTimeline();
-        timeline.append(snapshot());
+        timeline.append(snapshot);
         for (int i = 1; i <= 2; i++) {
             timeline.append(new TraceEvent.SentinelPublished(
                     AT - 2_000_000 + i, id(i), "+odown", "master shop 10.0.0.1 6379 #quorum 2/2"));

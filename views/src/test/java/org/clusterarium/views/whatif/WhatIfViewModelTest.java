@@ -134,4 +134,13 @@ class WhatIfViewModelTest {
         assertThat(outlook().damage()).isEqualTo(Damage.GONE);
         assertThat(lines()).singleElement().asString().contains("Would fail over: no");
     }
+
+    @Test
+    void noPromotionIsPromisedWhileTheRightsOfTheSentinelsAreUnknown() {
+        moment.deployment().set(Optional.of(SampleSentinels.withHiddenRights()));
+        whatIf.toggleNode(AddressId.of(NodeAddress.of("10.0.0.1", 6379)));
+
+        assertThat(outlook().headline())
+                .isEqualTo("Writes to one master stop. Whether the Sentinels may promote a replica is unknown.");
+    }
 }
