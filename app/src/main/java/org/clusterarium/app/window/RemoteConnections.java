@@ -274,11 +274,14 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     /** Records what was found about a deployment, if it is one of these connections. Never blocks. */
     void record(DeploymentStatus status) {
         recorder.note(status);
-        dropRemovedSeeds(status.name());
+        rememberNodes(status.name());
     }
 
-    /** Saves at once, because a removed node would show the next start and the command line an empty cluster. */
-    private synchronized void dropRemovedSeeds(String name) {
+    /**
+     * Saves new nodes and removed seeds at once, because this program may be killed. The next start needs other nodes if the seed is down.
+     * A removed seed would show it an empty cluster.
+     */
+    private synchronized void rememberNodes(String name) {
         RemoteSession session = open.get(name);
         ConnectionSettings before = saved.get(name);
         if (session == null || before == null || writing.isShutdown()) {
@@ -287,6 +290,10 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         ConnectionSettings now = session.settingsToRemember();
         if (!now.seeds().equals(session.settings().seeds()) && !now.seeds().containsAll(before.seeds())) {
             saved.put(name, now.withSuppression(before.suppression()));
+            writing.execute(this::saveFile);
+        } else if (before.seeds().containsAll(now.seeds())
+                && !before.lastKnown().containsAll(now.lastKnown())) {
+            saved.put(name, before.withLastKnown(now.lastKnown()));
             writing.execute(this::saveFile);
         }
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
@@ -145,7 +146,7 @@ final class FindingSymptoms {
         baseline.values().removeIf(seen -> nowMicros - seen > BASELINE_EXPIRY_MICROS);
         symptoms.values()
                 .removeIf(symptom -> nowMicros - symptom.untilMicros().orElse(nowMicros) >= Episode.SETTLE_MICROS);
-        endWhereGone(found, changeMicros);
+        endWhereGone(found, isOperationRunning, changeMicros);
         firstSeenMicros.keySet().retainAll(found.keySet());
         found.keySet().forEach(kind -> firstSeenMicros.putIfAbsent(kind, nowMicros));
         settled = found.keySet().stream()
@@ -179,9 +180,17 @@ final class FindingSymptoms {
         return Optional.ofNullable(symptoms.get(kind)).filter(Symptom::lasts).isPresent();
     }
 
-    private void endWhereGone(Map<Kind, Finding> found, long changeMicros) {
+    /** Whether an operation can hide this kind: it explains some findings, and others return only with the next survey. */
+    private static boolean mayBeHiddenByOperation(Kind kind) {
+        return !NODE_FINDINGS.contains(kind.type())
+                && (PlacementFinding.class.isAssignableFrom(kind.type())
+                        || ConfigurationFinding.class.isAssignableFrom(kind.type()));
+    }
+
+    private void endWhereGone(Map<Kind, Finding> found, boolean isOperationRunning, long changeMicros) {
         symptoms.forEach((kind, symptom) -> {
-            if (!found.containsKey(kind) && symptom.lasts()) {
+            boolean mayBeHidden = isOperationRunning && mayBeHiddenByOperation(kind) && symptom.isCertain();
+            if (!found.containsKey(kind) && !mayBeHidden && symptom.lasts()) {
                 symptom.end(changeMicros);
                 // Sentinels demote a returned master before its split brain can outlast a planned failover
                 if (kind.type() == ReplicationFinding.SplitMasters.class

@@ -90,6 +90,11 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
                 || other.major < 8;
     }
 
+    /** Whether a master of this version can keep its writes paused after CLUSTER FAILOVER has made it a replica. Seen on 6.2.6. */
+    public boolean staysPausedAfterFailover() {
+        return major == 6 && minor == 2;
+    }
+
     /** Parses product and number, such as {@code valkey 9.1.2}; empty if the text is not a version. */
     public static Optional<ReportedVersion> named(String text) {
         return Stream.of(Product.values())

@@ -211,10 +211,18 @@ final class MaintenanceRisks {
         boolean mayPreventRollback = futureVersion.isEmpty()
                 ? !isMixed(picture)
                 : !RdbVersions.canCopy(now, ReportedVersion.withProduct(futureVersion, now));
-        return now.isEmpty() || !mayPreventRollback
+        return now.isEmpty() || !mayPreventRollback || hasNewerMaster(picture, now)
                 ? Optional.empty()
                 : Optional.of(
                         new Risk.RollbackEnds(step, ReportedVersion.displayText(now), capitalized(futureVersion)));
+    }
+
+    /** Whether a master has data that this version cannot read. The way back to it has closed already. */
+    private static boolean hasNewerMaster(ClusterPicture picture, String version) {
+        return picture.topology().masters().stream()
+                .filter(picture.topology()::isServing)
+                .map(master -> picture.factsOf(master.id()).version())
+                .anyMatch(other -> !other.isEmpty() && !RdbVersions.canCopy(version, other));
     }
 
     /** Whether the servers have different versions. In the middle of an upgrade, the version of the plan is unknown. */

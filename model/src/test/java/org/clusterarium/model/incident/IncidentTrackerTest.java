@@ -553,6 +553,21 @@ class IncidentTrackerTest {
     }
 
     @Test
+    void anOperationThatHidesARiskDoesNotResolveItsIncident() {
+        poll(30);
+        findings = List.of(RISK);
+        poll(30);
+        tracker.setOperating(true);
+        findings = List.of();
+        poll(60);
+        assertThat(only().isResolved()).isFalse();
+
+        tracker.setOperating(false);
+        poll(30);
+        assertThat(only().isResolved()).isTrue();
+    }
+
+    @Test
     void anOperationThatBreaksOffSoonAfterTheStartIsAnIncident() {
         poll(1);
         findings = List.of(new ServiceFinding.OperationUnfinished("reshard.journal", true));

@@ -316,6 +316,25 @@ class PlanPreviewTest {
     }
 
     @Test
+    void noWayBackIsPromisedOnceAMasterHasTheNewVersion() {
+        assertThat(risksOfUpgradeAfter(id(3))).anyMatch(Risk.RollbackEnds.class::isInstance);
+        assertThat(risksOfUpgradeAfter(id(0), id(3))).noneMatch(Risk.RollbackEnds.class::isInstance);
+    }
+
+    private static List<Risk> risksOfUpgradeAfter(NodeId... upgraded) {
+        ClusterTopology topology = Clusters.fresh(3, 0, 1);
+        Map<NodeId, ServerState> facts = topology.nodes().stream()
+                .map(ClusterNode::id)
+                .collect(Collectors.toMap(
+                        node -> node,
+                        node -> running(List.of(upgraded).contains(node) ? "redis 7.4.7" : "redis 6.2.6")));
+        Plan plan =
+                MaintenancePlanner.nodeByNode(picture(topology, SlotLoad.UNIFORM, Map.of()), List.of(), false, "7.4");
+        return PlanPreview.of(plan, picture(topology, SlotLoad.UNIFORM, facts), MoveRates.DEFAULT)
+                .risks();
+    }
+
+    @Test
     void aSuccessorThatAMigrationHasLeftReadOnlyIsARisk() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         ServerState writable = withSettings(Map.of(ConfigurationCheck.USERS, "default"));

@@ -224,7 +224,8 @@ public final class HistoryWords {
                     end);
         } else if (incident.hadUnseenOutage()) {
             end = text("incident.unseen", end);
-        } else if (incident.hasLostKeys()) {
+        }
+        if (incident.hasLostKeys()) {
             // a loss has no length of its own
             end = incident.endMicros().equals(OptionalLong.of(incident.startMicros()))
                     ? text("incident.keys.only")

@@ -19,7 +19,11 @@ import org.clusterarium.app.engine.storage.OwnerOnly;
 import org.clusterarium.model.plan.BackupPlanner;
 import org.clusterarium.model.plan.ImportPlanner;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RestorePlanner;
+import org.clusterarium.model.topology.Capability;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -95,6 +99,10 @@ public final class BackupCommands {
                 "Ctrl-C stops it. 'cluster resume' then continues."
             })
     public static final class Restore extends OperationCommand {
+        private static final String WITHOUT_CLUSTER =
+                "Such a server loads the backup itself. Stop the Sentinels and all servers."
+                        + " Copy the RDB file of the backup over dump.rdb of the master, and start it first, with appendonly no";
+
         @Parameters(
                 paramLabel = "FOLDER [HOST:PORT]",
                 arity = "1..*",
@@ -111,6 +119,10 @@ public final class BackupCommands {
 
         @Override
         protected PreviewedPlan plan(Surveyed cluster) throws IOException {
+            if (!cluster.topology().has(Capability.SLOTS)) {
+                Reason reason = Reason.of(PlanObstacle.NO_CLUSTER);
+                throw new RefusedException(reason.text() + ". " + WITHOUT_CLUSTER, reason);
+            }
             BackupScan.Result found = BackupScan.of(Path.of(words.getFirst()));
             int databases = ImportPlanner.databases(cluster.survey().observation());
             RestorePlanner.RestoreFacts facts = NodeReaders.ask(

@@ -120,11 +120,12 @@ public abstract class IncidentCommand extends BaseCommand {
         } else if (incident.hadUnseenOutage()) {
             end = "over, of unknown length; the whole incident: " + end;
         } else if (incident.hasLostKeys()) {
+            end = "the whole incident: " + end;
+        }
+        if (incident.hasLostKeys()) {
             // a loss has no length of its own
             end = "keys are missing"
-                    + (incident.endMicros().equals(OptionalLong.of(incident.startMicros()))
-                            ? ""
-                            : "; the whole incident: " + end);
+                    + (incident.endMicros().equals(OptionalLong.of(incident.startMicros())) ? "" : "; " + end);
         }
         return "%s  %s  %s, %s  (id %s)"
                 .formatted(

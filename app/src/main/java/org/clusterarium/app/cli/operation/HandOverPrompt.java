@@ -81,10 +81,12 @@ final class HandOverPrompt implements OperationListener {
                 .flatMap(id -> plan.node(id).stream())
                 .map(node -> node.address().hostAndPort())
                 .collect(Collectors.joining(", "));
-        return turn + "Work on host " + work.host() + " now: " + nodes
+        // the host of a single node may still run masters
+        return turn
                 + (work.nodes().size() == 1
-                        ? ". It is not a master now. Start it again, then press Enter."
-                        : ". No master is among these nodes. Start them again, then press Enter.");
+                        ? "Work on " + nodes + " now. It is not a master. Start it again, then press Enter."
+                        : "Work on host " + work.host() + " now: " + nodes
+                                + ". No master is among these nodes. Start them again, then press Enter.");
     }
 
     private static boolean isHandOver(OperationStep step) {

@@ -28,6 +28,7 @@ import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
@@ -445,6 +446,30 @@ class RestoreCommandTest {
                     Files.readAllLines(journal).stream()
                             .takeWhile(line -> !line.contains(" verified "))
                             .toList());
+        }
+    }
+
+    @Test
+    void aServerOutsideAClusterIsToldToLoadTheFileAndCanDoSo() throws IOException {
+        try (RedisProcess server = RedisProcess.start()) {
+            String address = server.address().hostAndPort();
+            server.ask("SET", "cart", "3");
+            assertThat(commands.execute("cluster", "backup", address, backup.toString(), "--yes"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(commands.execute("cluster", "restore", backup.toString(), address, "--yes"))
+                    .isNotZero();
+            assertThat(commands.said()).contains("not a cluster", "Copy the RDB file of the backup");
+        }
+        try (Stream<Path> files = Files.list(backup)) {
+            Path data = files.filter(file -> file.toString().endsWith(".rdb"))
+                    .findFirst()
+                    .orElseThrow();
+            Files.copy(data, folder.resolve("dump.rdb"));
+        }
+        try (RedisProcess server = RedisProcess.start("--dir", folder.toString())) {
+            Await.until("the file is loaded", () -> server.ask("GET", "cart").contains("3"));
         }
     }
 }

@@ -342,4 +342,28 @@ class UnverifiedRolesTest {
     private static String name(RedisProcess server) {
         return server.address().hostAndPort();
     }
+
+    @Test
+    void anOldMasterOfVersion62AppliesWritesAsSoonAsTheFailoverIsDone() {
+        TestDeployment cluster = keep(TestDeployment.cluster(TestServer.REDIS_6_2, 1, 1));
+        RedisProcess old = cluster.server(0);
+        RedisProcess successor = cluster.server(1);
+
+        assertThat(commands.execute("cluster", "failover", name(old), name(successor), "--yes"))
+                .as(commands.said())
+                .isZero();
+
+        successor.ask("SET", "order", "1");
+        Await.until(
+                "the old master has its link",
+                () -> old.ask("INFO", "replication").contains("master_link_status:up"));
+        Await.until(
+                "it has the write, or holds it back",
+                () -> old.ask("INFO", "keyspace").contains("keys=1") || isHoldingBack(old));
+        assertThat(isHoldingBack(old)).isFalse();
+    }
+
+    private static boolean isHoldingBack(RedisProcess replica) {
+        return replica.ask("CLIENT", "LIST", "TYPE", "master").contains("flags=Mb");
+    }
 }

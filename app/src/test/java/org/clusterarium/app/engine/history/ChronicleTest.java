@@ -303,6 +303,17 @@ class ChronicleTest {
     }
 
     @Test
+    void theTitleNamesLostKeysBeforeAShortOutage() {
+        Incident incident = incident(
+                START + 1_000_000,
+                HealthState.OUTAGE,
+                new IncidentFact.WritesRefused(START, 0, OptionalLong.of(START + 1_000_000)),
+                new IncidentFact.KeysLost(START + 1_000_000, new NodeId("a".repeat(NodeId.LENGTH)), 0, 40_000));
+
+        assertThat(words.title(incident)).contains("keys are missing · over after 1");
+    }
+
+    @Test
     void theTitleCountsSeparateOutages() {
         Incident incident = incident(
                 START + 33_000_000,

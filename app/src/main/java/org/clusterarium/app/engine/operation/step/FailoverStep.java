@@ -8,6 +8,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -61,6 +62,21 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                 deadline.retry(whyWaiting(views));
             }
         }
+        if (isOrderly()) {
+            endPauseOfOldMaster(io);
+        }
+    }
+
+    /**
+     * Redis 6.2 keeps its writes paused for ten seconds, also as a replica. It applies nothing meanwhile, so another failover would lose writes:
+     * findings/old-master-stays-paused-after-a-planned-failover.sh. Other versions get no CLIENT UNPAUSE, because it would also end the pause of an operator.
+     */
+    private void endPauseOfOldMaster(StepIo io) {
+        io.info(step.master())
+                .filter(old -> !old.master())
+                .flatMap(old -> ReportedVersion.named(old.version()))
+                .filter(ReportedVersion::staysPausedAfterFailover)
+                .ifPresent(any -> io.ask(step.master(), NodeCommand.of("CLIENT", "UNPAUSE")));
     }
 
     /** The cluster can move a replica to another master at any time, above all during the failovers of a maintenance. */
