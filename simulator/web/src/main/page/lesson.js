@@ -123,7 +123,9 @@ class Course {
     const counts = this.votes.get(this.at) || [];
     counts[index] = (counts[index] || 0) + 1;
     this.votes.set(this.at, counts);
-    this.draw();
+    // where nothing can run, there is nothing to wait for
+    if (!this.content.runs && this.open()) this.begin(this.open());
+    else this.draw();
   }
 
   begin(block) {

@@ -219,6 +219,8 @@ final class WindowHost {
     WritableImage pictureOfTopology() {
         window().onWindowThread(() -> {
             view.run("show.topology");
+            // a notice can name a folder of the user
+            window().dismissNotice();
             // a canvas needs its size and colours before it draws
             view.applyCss();
             view.layout();

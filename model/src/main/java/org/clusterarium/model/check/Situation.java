@@ -95,7 +95,7 @@ public sealed interface Situation {
     /** Hosts do not reach the others, and no node has noticed it yet. */
     record CutOff(List<String> hosts) implements Situation {}
 
-    /** A replica does not have all data of its master yet. */
+    /** A replica has no working link to its master. It may be in a sync, or unable to connect. */
     record Copying(NodeId replica, NodeId master) implements Situation {}
 
     record Served() implements Situation {}

@@ -38,6 +38,7 @@ abstract class Form {
             entry(SlotRange.class, new Word<SlotRange>((out, range) -> out.word(range.toString()), LineReader::range)),
             entry(String.class, TEXT),
             entry(boolean.class, new Word<>(LineWriter::flag, LineReader::flag)),
+            entry(Boolean.class, new Word<>(LineWriter::flag, LineReader::flag)),
             entry(int.class, new Word<Integer>(LineWriter::number, LineReader::count)),
             entry(long.class, new Word<>(LineWriter::number, LineReader::number)),
             entry(Long.class, new Word<>(LineWriter::number, LineReader::number)),

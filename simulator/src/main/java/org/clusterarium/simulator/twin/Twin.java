@@ -54,6 +54,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
      * @param configEpoch of a master, 0 of a replica
      * @param isDown whether it was dead, and is not started
      * @param name as {@link LabNames} gave it to the original; empty for a real server
+     * @param noFailover true if the original is a replica that could not take over; the copy then has {@code cluster-replica-no-failover}
      */
     public record Member(
             NodeId id,
@@ -63,7 +64,8 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
             long configEpoch,
             boolean isDown,
             List<SlotRange> slots,
-            @RecordCodec.Added Optional<String> name) {
+            @RecordCodec.Added Optional<String> name,
+            @RecordCodec.Added Optional<Boolean> noFailover) {
         public Member {
             slots = List.copyOf(slots);
         }
@@ -77,7 +79,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                 long configEpoch,
                 boolean isDown,
                 List<SlotRange> slots) {
-            this(id, master, host, address, configEpoch, isDown, slots, Optional.empty());
+            this(id, master, host, address, configEpoch, isDown, slots, Optional.empty(), Optional.empty());
         }
 
         public boolean isMaster() {
@@ -85,7 +87,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
         }
 
         Member withEpoch(long epoch) {
-            return new Member(id, master, host, address, epoch, isDown, slots, name);
+            return new Member(id, master, host, address, epoch, isDown, slots, name, noFailover);
         }
     }
 
@@ -179,7 +181,18 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                 node.isMaster() ? node.configEpoch() : 0,
                 isDown,
                 node.slots().ranges(),
-                new LabNames(shown.hosts()).of(node.id()));
+                new LabNames(shown.hosts()).of(node.id()),
+                isBarred(node, shown) ? Optional.of(true) : Optional.empty());
+    }
+
+    /** Whether a replica may start no election, or has no link to a master that answers. A simulated one would sync at once, and hide that. */
+    private static boolean isBarred(ClusterNode node, DeploymentSnapshot shown) {
+        NodeStatus status = shown.nodes().get(node.id());
+        boolean isCutOff = status != null
+                && shown.answers(node.id())
+                && !status.masterLinkUp()
+                && node.masterId().filter(shown::answers).isPresent();
+        return node.isReplica() && (node.has(NodeFlag.NOFAILOVER) || isCutOff);
     }
 
     /** The label of the supported server version that is closest to the first version that a node reports. */
@@ -241,7 +254,8 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                                 0,
                                 one.isDown(),
                                 List.of(),
-                                one.name()));
+                                one.name(),
+                                one.noFailover()));
             }
         }
         require(!all.equals(members), HostPorts.SPREAD_ALREADY);

@@ -8,9 +8,11 @@ import java.util.Optional;
 import org.clusterarium.embeddednode.config.ConfigException;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directive;
+import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.Host;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.engine.CoreFactory;
 import org.clusterarium.simulator.engine.SimulatedNode;
@@ -51,6 +53,12 @@ final class VirtualTwin implements VirtualSetup {
                 }
             }
         });
+        Twin.Member self = members.get(NodeAddress.of(
+                        config.get(Directives.BIND), config.get(Directives.PORT).intValue())
+                .hostAndPort());
+        config.set(
+                Directives.CLUSTER_REPLICA_NO_FAILOVER,
+                self != null && self.noFailover().orElse(false));
     }
 
     @Override

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.forecast.Forecast;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.watch.Variant;
 import org.clusterarium.simulator.forecast.Forecaster;
 import org.clusterarium.simulator.forecast.InjectedFault;
@@ -72,6 +76,28 @@ class TwinTest {
                 .allSatisfy(replica -> assertThat(replica.host()).isNotEqualTo(hostOf(spread, replica)));
         assertThat(deathOfAHost(crowded()).notRecovered()).isEqualTo(3);
         assertThat(deathOfAHost(spread).notRecovered()).isZero();
+    }
+
+    @Test
+    void aReplicaThatMayNotTakeOverDoesNotInTheCopy() {
+        VirtualLab lab = VirtualLab.form(new VirtualLab.Options("original", LabOptions.DEFAULT, 1));
+        DeploymentSnapshot shown = lab.latest();
+        List<ClusterNode> barred = shown.topology().nodes().stream()
+                .map(node -> node.with(NodeFlag.NOFAILOVER, node.isReplica()))
+                .toList();
+        Twin twin = Twin.of(
+                new DeploymentSnapshot(
+                        shown.timeMicros(),
+                        new ClusterTopology(shown.topology().shape(), barred),
+                        shown.hosts(),
+                        shown.nodes(),
+                        shown.health(),
+                        shown.probe()),
+                APART.settings());
+
+        assertThat(deathOfAHost(twin).notRecovered()).isEqualTo(3);
+        assertThat(deathOfAHost(twin.withMoreReplicas(1)).notRecovered()).isZero();
+        assertThat(ScenarioText.read(ScenarioText.write(Scenario.of(twin, 1)))).isEqualTo(Scenario.of(twin, 1));
     }
 
     /** The masters of a cluster that was read from logs all have epoch 0. */

@@ -21,13 +21,11 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
         pages = List.copyOf(pages);
     }
 
-    /** Returns an equal lesson whose unchanged pages are the objects of an earlier version. Votes and results belong to those objects. */
-    Lesson keepingPagesOf(Lesson earlier) {
+    /** Returns an equal lesson whose unchanged blocks are the objects of an earlier version. Votes and results belong to those objects. */
+    Lesson keepingBlocksOf(Lesson earlier) {
         List<Page> kept = new ArrayList<>(pages);
         for (int i = 0; i < Math.min(kept.size(), earlier.pages.size()); i++) {
-            if (kept.get(i).equals(earlier.pages.get(i))) {
-                kept.set(i, earlier.pages.get(i));
-            }
+            kept.set(i, kept.get(i).keepingBlocksOf(earlier.pages.get(i)));
         }
         return new Lesson(title, minutes, lab, kept);
     }
@@ -40,6 +38,17 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
     public record Page(String title, List<Block> blocks) {
         public Page {
             blocks = List.copyOf(blocks);
+        }
+
+        private Page keepingBlocksOf(Page earlier) {
+            return new Page(
+                    title,
+                    blocks.stream()
+                            .map(block -> earlier.blocks.stream()
+                                    .filter(block::equals)
+                                    .findFirst()
+                                    .orElse(block))
+                            .toList());
         }
 
         /** The experiment of the page; a page has one at most. */

@@ -76,6 +76,7 @@ public final class LessonView extends VBox {
         problem.setId("lesson-problem");
         problem.getStyleClass().add("lesson-problem");
         problem.setWrapText(true);
+        problem.setMinHeight(USE_PREF_SIZE);
         scroll.getStyleClass().add("bare-scroll");
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);

@@ -119,7 +119,7 @@ public final class LessonViewModel {
             open(changed);
         } else {
             show(
-                    changed.keepingPagesOf(lesson.get().orElseThrow()),
+                    changed.keepingBlocksOf(lesson.get().orElseThrow()),
                     Math.min(page.get(), changed.pages().size() - 1));
         }
     }

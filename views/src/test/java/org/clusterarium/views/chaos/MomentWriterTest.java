@@ -37,7 +37,7 @@ class MomentWriterTest {
               5845   | 01:6382 requests votes. It needs 2. It waits for the votes of 01:6381 and 03:6381.
               5860   | 01:6382 has 1 vote. It needs 2. It waits for the vote of 03:6381.
               9000   | 01:6382 is the master in place of 02:6381. All slots are served. When 02:6381 returns, it becomes a replica.
-             14400   | 02:6381 does not have all data of 01:6382 yet.
+             14400   | 02:6381 is not in sync with 01:6382.
              19000   | All slots are served.
             """)
     void theSentenceFollowsTheFailover(long millisAfterTheFault, String sentence) {

@@ -362,6 +362,20 @@ class LessonViewModelTest {
     }
 
     @Test
+    void votesAndResultsOutliveAChangeOfTheWordsBesideThem() {
+        String text = "# Title\n## First\nIs it %s?\n\n[(X)] yes\n[( )] no\n```experiment\nwait 1\n```";
+        lesson.open(LessonReader.read(text.formatted("so")));
+        moment.deployment().set(Optional.of(sample));
+        lesson.vote(1);
+        lesson.goForward();
+
+        lesson.revise(LessonReader.read(text.formatted("true")));
+
+        assertThat(lesson.votes().of(lesson.current().choices().getFirst())).isEqualTo(1);
+        assertThat(lesson.pendingExperiment()).isEmpty();
+    }
+
+    @Test
     void withoutAnExperimentTheWholeClassVotesBeforeTheAnswerAppears() {
         lesson.open(LessonReader.read("# Title\n## First\n[(X)] yes\n[( )] no\n## Second\nwhy"));
         lesson.vote(1);
@@ -378,15 +392,15 @@ class LessonViewModelTest {
     @Test
     void aRevisedExperimentIsNoMoveOfAChallenge() {
         String text =
-                "# Title\n## First\n%s\n```experiment\nwait 1\n```\n## Second\n```challenge\nmoves 1\nallow kill\nexpect writes stop\n```";
-        lesson.open(LessonReader.read(text.formatted("old")));
+                "# Title\n## First\n```experiment\nwait %s\n```\n## Second\n```challenge\nmoves 1\nallow kill\nexpect writes stop\n```";
+        lesson.open(LessonReader.read(text.formatted(1)));
         moment.deployment().set(Optional.of(sample));
         lesson.goForward();
         sample.setNow(SampleDeployment.END);
         lesson.pulse(1_000_000);
         lesson.goForward();
 
-        lesson.revise(LessonReader.read(text.formatted("new")));
+        lesson.revise(LessonReader.read(text.formatted(2)));
 
         ChallengeViewModel attempt = lesson.attempt().orElseThrow();
         attempt.refresh();
