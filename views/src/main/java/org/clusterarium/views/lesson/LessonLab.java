@@ -3,6 +3,7 @@ package org.clusterarium.views.lesson;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
+import org.clusterarium.model.lesson.NodeReferences;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
 import org.clusterarium.model.watch.NewLab;
@@ -60,6 +61,22 @@ final class LessonLab {
     /** Why the lab could not be started; empty while it starts or runs. */
     String failure() {
         return failure;
+    }
+
+    /** Whether the lesson still waits for the lab. False once the lab runs, or could not be started. */
+    boolean isStarting() {
+        return running.isEmpty() && failure.isEmpty();
+    }
+
+    /** A text with the addresses of the lab in place of its placeholders, as soon as they are known. */
+    String withAddresses(String text) {
+        return running.map(own -> NodeReferences.preview(text, own, Optional.empty()))
+                .orElse(text);
+    }
+
+    /** A text of a page. While the lab starts, dots stand for its addresses. */
+    String prose(String text) {
+        return running.isPresent() ? withAddresses(text) : NodeReferences.blank(text);
     }
 
     /** Whether the user has ended the lab. */

@@ -142,6 +142,7 @@ public final class LessonView extends VBox {
         setAccessibleText(place);
         lab.setText(viewModel
                 .lab()
+                .get()
                 .flatMap(Deployment::lab)
                 .map(new ExperimentWords(texts.locale())::lab)
                 .orElse(""));
@@ -191,7 +192,7 @@ public final class LessonView extends VBox {
     private Node view(Lesson.Block block) {
         return switch (block) {
             case Lesson.Prose prose ->
-                new ProseView(prose.with(viewModel::prose).markdown());
+                new ProseView(prose.with(viewModel.lab()::prose).markdown());
             case Lesson.Question question -> question(question);
             case Lesson.ExperimentBlock trial -> trial(trial.experiment());
             case Lesson.ChallengeBlock goal ->
@@ -293,7 +294,7 @@ public final class LessonView extends VBox {
         });
         begin.getStyleClass().add("accent");
         begin.setDisable(!viewModel.isReady());
-        return Parts.row("lesson-row", begin, line(viewModel.isStarting() ? texts.get("starting") : ""));
+        return Parts.row("lesson-row", begin, line(viewModel.lab().isStarting() ? texts.get("starting") : ""));
     }
 
     /** Whether <i>Start</i> is in sight. Page Down then presses it, though commands may follow below. */

@@ -226,11 +226,6 @@ public final class LessonViewModel {
         beside.set(lesson.get().isPresent() && !isAway);
     }
 
-    /** Whether the lesson still waits for its lab. False once the lab runs, or could not be started. */
-    boolean isStarting() {
-        return !isReady() && lab.failure().isEmpty();
-    }
-
     /**
      * The present problem, or else a warning that holds for all later pages too; empty if there is neither.
      *
@@ -352,21 +347,8 @@ public final class LessonViewModel {
                 .toList();
     }
 
-    /** A text with the addresses of the lab in place of its placeholders, as soon as they are known. */
-    String withAddresses(String text) {
-        return lab.get()
-                .map(own -> NodeReferences.preview(text, own, Optional.empty()))
-                .orElse(text);
-    }
-
-    /** A text of the page. While the lab starts, dots stand for its addresses. */
-    String prose(String text) {
-        return isReady() ? withAddresses(text) : NodeReferences.blank(text);
-    }
-
-    /** The lab of the lesson; empty while it starts. */
-    Optional<Deployment> lab() {
-        return lab.get();
+    LessonLab lab() {
+        return lab;
     }
 
     /** What an experiment has led to so far; empty before it begins. */
@@ -381,7 +363,7 @@ public final class LessonViewModel {
      * @param picture of the lab, as PNG
      */
     public Optional<String> handout(Messages texts, byte[] picture) {
-        Handout handout = new Handout(texts, this::withAddresses);
+        Handout handout = new Handout(texts, lab::withAddresses);
         return lesson.get().map(given -> handout.write(given, Handout.outcomes(given, runs.byExperiment()), picture));
     }
 
@@ -479,7 +461,7 @@ public final class LessonViewModel {
             return;
         }
         // rebuild the page when an address becomes known; {s1} detects Sentinels, which appear after the lab
-        List<String> commands = new ArrayList<>(List.of(withAddresses("{s1}")));
+        List<String> commands = new ArrayList<>(List.of(lab.withAddresses("{s1}")));
         lesson.get()
                 .flatMap(given -> current().experiment())
                 .map(this::commands)

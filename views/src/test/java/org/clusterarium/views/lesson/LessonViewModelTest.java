@@ -96,7 +96,7 @@ class LessonViewModelTest {
         later.forEach(Runnable::run);
         moment.deployment().set(Optional.of(sample));
 
-        assertThat(lesson.lab()).contains(sample);
+        assertThat(lesson.lab().get()).contains(sample);
         assertThat(lesson.isBeside().get()).isTrue();
     }
 
@@ -104,15 +104,15 @@ class LessonViewModelTest {
     void aLabThatCannotStartIsNoLongerAwaitedUntilTheLessonStartsAgain() {
         Messages texts = Messages.of(LessonView.class, "Lesson", Locale.ENGLISH);
         lesson.open(given());
-        assertThat(lesson.isStarting()).isTrue();
+        assertThat(lesson.lab().isStarting()).isTrue();
 
         failures.getFirst().accept("The disk is full");
         lesson.turnPage(1);
-        assertThat(lesson.isStarting()).isFalse();
+        assertThat(lesson.lab().isStarting()).isFalse();
         assertThat(lesson.warning(texts)).isEqualTo("The disk is full");
 
         lesson.startAgain();
-        assertThat(lesson.isStarting()).isTrue();
+        assertThat(lesson.lab().isStarting()).isTrue();
         assertThat(lesson.warning(texts)).isEmpty();
     }
 
@@ -465,7 +465,7 @@ class LessonViewModelTest {
         moment.deployment().set(Optional.of(foreignLab));
         moment.deployment().set(Optional.of(sample));
 
-        assertThat(lesson.lab()).contains(sample);
+        assertThat(lesson.lab().get()).contains(sample);
     }
 
     @Test
