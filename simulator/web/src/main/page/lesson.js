@@ -70,8 +70,9 @@ class Course {
     return number === undefined ? null : JSON.parse(simulator.experiment(number, language));
   }
 
-  /** The first experiment of the page that is not over. */
+  /** The first experiment of the page that is not over. One that cannot run counts only if it hides an answer. */
   open() {
+    if (!this.content.runs && !this.asks()) return undefined;
     return this.page.blocks.find(block => 'experiment' in block && !this.revealed.has(this.key(block)));
   }
 

@@ -14,6 +14,7 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.InstanceReport.DownState;
@@ -53,6 +54,7 @@ final class ReplicationCopier {
 
     ReplicationTwin copy() {
         requireKnownSettings();
+        reports.masterNames().forEach(this::requireOrdinarySuccessor);
         List<Original> originals = originals();
         originals.forEach(one -> copies.put(
                 one.address().hostAndPort(),
@@ -92,6 +94,21 @@ final class ReplicationCopier {
                 throw new IllegalArgumentException("No Sentinel that watches " + name
                         + " answers, so it is not known who is its master now, and who would replace it");
             }
+        }
+    }
+
+    /** Throws if the failover of the copy would go better than the real one. Simulated replicas have all data, and refuse no Sentinel. */
+    private void requireOrdinarySuccessor(String name) {
+        FailoverOutlook outlook = FailoverOutlook.of(reports, name);
+        String successors =
+                outlook.successors().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", "));
+        if (outlook.hindrance() == FailoverOutlook.Obstacle.NO_DATA) {
+            throw new IllegalArgumentException(
+                    "The Sentinels would promote " + successors
+                            + ", which has no copy of the data. The keys would be lost, and a simulation would not show that. Wait for its sync");
+        } else if (outlook.hindrance() == FailoverOutlook.Obstacle.NO_RIGHTS) {
+            throw new IllegalArgumentException("The Sentinels lack the rights to promote " + successors
+                    + ", and a simulation would not show that. sentinel check names the rights");
         }
     }
 

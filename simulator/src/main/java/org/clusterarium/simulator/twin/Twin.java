@@ -192,7 +192,12 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                 && shown.answers(node.id())
                 && !status.masterLinkUp()
                 && node.masterId().filter(shown::answers).isPresent();
-        return node.isReplica() && (node.has(NodeFlag.NOFAILOVER) || isCutOff);
+        // other nodes learn of a new setting only with the next heartbeat
+        ClusterNode own = shown.views()
+                .getOrDefault(node.id(), shown.topology())
+                .node(node.id())
+                .orElse(node);
+        return node.isReplica() && (own.has(NodeFlag.NOFAILOVER) || isCutOff);
     }
 
     /** The label of the supported server version that is closest to the first version that a node reports. */

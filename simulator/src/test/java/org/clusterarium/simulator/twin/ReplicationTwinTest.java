@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.watch.Variant;
@@ -122,5 +125,22 @@ class ReplicationTwinTest {
                 .toList());
         assertThatThrownBy(() -> ReplicationTwin.of(shown.with(fallen), Map.of()))
                 .hasMessageContaining(NAME);
+    }
+
+    @Test
+    void aSuccessorWithoutDataOrRightsIsNotCopiedAsAFitOne() {
+        DeploymentSnapshot shown = form(Scenario.of(THREE, 3)).latest();
+
+        assertThatThrownBy(() -> copyWith(shown, new PromotionCheck("default", Set.of(), Set.of(), true)))
+                .hasMessageContaining("no copy of the data");
+        assertThatThrownBy(() -> copyWith(shown, new PromotionCheck("watcher", Set.of("slaveof"), Set.of(), false)))
+                .hasMessageContaining("lack the rights");
+        assertThat(copyWith(shown, PromotionCheck.FINE).servers()).hasSize(3);
+    }
+
+    private static ReplicationTwin copyWith(DeploymentSnapshot shown, PromotionCheck everywhere) {
+        Map<NodeId, PromotionCheck> checks = shown.topology().nodes().stream()
+                .collect(Collectors.toMap(node -> AddressId.of(node.address()), node -> everywhere));
+        return ReplicationTwin.of(shown.with(shown.sentinels().with(checks)), Map.of());
     }
 }

@@ -72,6 +72,20 @@ class SentinelFindingsTest {
 
             group.server(2, "ACL", "SETUSER", "default", "-slaveof");
             assertThat(doctor.findings(1)).containsExactly("SentinelRightsMissing");
+            group.server(3, "ACL", "SETUSER", "default", "-slaveof");
+            assertThat(doctor.program
+                            .run(
+                                    "sim",
+                                    "forecast",
+                                    "--from",
+                                    group.sentinelAddress(1),
+                                    "--kill",
+                                    WatchedGroup.address(1),
+                                    "--runs",
+                                    "1")
+                            .output())
+                    .contains("lack the rights to promote");
+            group.server(3, "ACL", "SETUSER", "default", "+slaveof");
             group.server(2, "ACL", "SETUSER", "default", "-acl|dryrun");
             assertThat(doctor.findings(1)).containsExactly("SentinelRightsHidden");
             group.server(3, "ACL", "SETUSER", "default", "-acl|dryrun");

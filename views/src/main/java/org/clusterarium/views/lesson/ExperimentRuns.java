@@ -4,10 +4,8 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -18,8 +16,7 @@ final class ExperimentRuns {
 
     private final Map<Experiment, ExperimentDriver> drivers = new IdentityHashMap<>();
     private final Set<Experiment> failed = Collections.newSetFromMap(new IdentityHashMap<>());
-    /** The indexes of the pages whose experiment the user has turned past. */
-    private final NavigableSet<Integer> skippedPages = new TreeSet<>();
+    private final Set<Experiment> skipped = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private long droppedEndMicros;
 
@@ -37,6 +34,7 @@ final class ExperimentRuns {
 
     void put(Experiment experiment, ExperimentDriver driver) {
         failed.remove(experiment);
+        skipped.remove(experiment);
 
         drivers.put(experiment, driver);
     }
@@ -74,16 +72,23 @@ final class ExperimentRuns {
                 .forEach(ExperimentDriver::skip);
     }
 
-    void noteSkipped(int page) {
-        skippedPages.add(page);
+    /** Gives an experiment the state of the same one in another language. */
+    void copy(Experiment from, Experiment to) {
+        of(from).ifPresent(driver -> put(to, driver));
+        if (skipped.contains(from)) {
+            skipped.add(to);
+        } else {
+            skipped.remove(to);
+        }
     }
 
-    void noteBegun(int page) {
-        skippedPages.remove(page);
+    void noteSkipped(Experiment experiment) {
+        skipped.add(experiment);
     }
 
-    boolean hasSkippedBefore(int page) {
-        return skippedPages.lower(page) != null;
+    /** Whether the user has turned past an experiment of these pages, and has not begun it since. */
+    boolean hasSkipped(List<Lesson.Page> pages) {
+        return pages.stream().flatMap(page -> page.experiment().stream()).anyMatch(skipped::contains);
     }
 
     /** Whether the user has skipped a wait of an experiment. */
@@ -109,8 +114,6 @@ final class ExperimentRuns {
     void keepThoseOf(Lesson revised) {
         droppedEndMicros = lastEndMicros();
         drivers.keySet().removeIf(experiment -> !revised.has(experiment));
-        skippedPages.removeIf(page -> page >= revised.pages().size()
-                || revised.pages().get(page).experiment().isEmpty());
     }
 
     /** When the last experiment ended, by the lab's clock, even if a revision has dropped it; 0 if none has ended. */
@@ -123,7 +126,7 @@ final class ExperimentRuns {
     void clear() {
         drivers.clear();
         failed.clear();
-        skippedPages.clear();
+        skipped.clear();
         droppedEndMicros = 0;
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.watch.NewLab;
@@ -24,10 +25,30 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
     /** Returns an equal lesson whose unchanged blocks are the objects of an earlier version. Votes and results belong to those objects. */
     Lesson keepingBlocksOf(Lesson earlier) {
         List<Page> kept = new ArrayList<>(pages);
-        for (int i = 0; i < Math.min(kept.size(), earlier.pages.size()); i++) {
-            kept.set(i, kept.get(i).keepingBlocksOf(earlier.pages.get(i)));
+        List<Integer> origins = originsIn(earlier);
+        for (int i = 0; i < kept.size(); i++) {
+            if (origins.get(i) >= 0) {
+                kept.set(i, kept.get(i).keepingBlocksOf(earlier.pages.get(origins.get(i))));
+            }
         }
         return new Lesson(title, minutes, lab, kept);
+    }
+
+    /** For each page, its index in an earlier version, or -1 if it is new. A page is known by its title, and a renamed one by its place. */
+    List<Integer> originsIn(Lesson earlier) {
+        List<Integer> origins = new ArrayList<>();
+        for (Page page : pages) {
+            origins.add(IntStream.range(0, earlier.pages.size())
+                    .filter(i -> earlier.pages.get(i).title().equals(page.title()) && !origins.contains(i))
+                    .findFirst()
+                    .orElse(-1));
+        }
+        for (int i = 0; i < Math.min(pages.size(), earlier.pages.size()); i++) {
+            if (origins.get(i) < 0 && !origins.contains(i)) {
+                origins.set(i, i);
+            }
+        }
+        return origins;
     }
 
     /** Whether this very object is the experiment of a page. Two pages can have equal ones. */

@@ -118,9 +118,11 @@ public final class LessonViewModel {
         if (lesson.get().filter(old -> old.lab().equals(changed.lab())).isEmpty()) {
             open(changed);
         } else {
+            Lesson earlier = lesson.get().orElseThrow();
+            int moved = changed.originsIn(earlier).indexOf(page.get());
             show(
-                    changed.keepingBlocksOf(lesson.get().orElseThrow()),
-                    Math.min(page.get(), changed.pages().size() - 1));
+                    changed.keepingBlocksOf(earlier),
+                    moved >= 0 ? moved : Math.min(page.get(), changed.pages().size() - 1));
         }
     }
 
@@ -140,7 +142,7 @@ public final class LessonViewModel {
 
     private void carryOver(Page from, Page to) {
         votes.copy(from.choices(), to.choices());
-        from.experiment().flatMap(runs::of).ifPresent(run -> to.experiment().ifPresent(same -> runs.put(same, run)));
+        from.experiment().ifPresent(own -> to.experiment().ifPresent(same -> runs.copy(own, same)));
     }
 
     /** Shows an error, such as a mistake in the lesson's file; the current page stays. */
@@ -236,7 +238,9 @@ public final class LessonViewModel {
             return problem.get();
         } else if (!lab.failure().isEmpty()) {
             return lab.failure();
-        } else if (runs.hasSkippedBefore(page.get())) {
+        } else if (lesson.get()
+                .filter(given -> runs.hasSkipped(given.pages().subList(0, page.get())))
+                .isPresent()) {
             return texts.get("skipped");
         }
         return runs.hasSkippedCondition() ? texts.get("skipped.wait") : "";
@@ -244,7 +248,7 @@ public final class LessonViewModel {
 
     /** Turns to the next page, and remembers an experiment that was not run. */
     void leavePage() {
-        pendingExperiment().ifPresent(experiment -> runs.noteSkipped(page.get()));
+        pendingExperiment().ifPresent(runs::noteSkipped);
         turnPage(1);
     }
 
@@ -374,7 +378,6 @@ public final class LessonViewModel {
                 moment.goLive();
             }
             problem.set("");
-            runs.noteBegun(page.get());
             runs.put(
                     experiment,
                     new ExperimentDriver(

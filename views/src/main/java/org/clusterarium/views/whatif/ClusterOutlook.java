@@ -75,7 +75,7 @@ final class ClusterOutlook implements OutageForecaster {
             case PAUSE ->
                 texts.get(
                         "verdict.PAUSE", quantities.count(forecast.interrupted().size()));
-            case UNKNOWN, GONE ->
+            case UNKNOWN, GONE, LOST ->
                 texts.get("verdict.GONE", quantities.count(forecast.gone().size()));
             case STOP -> texts.get(forecast.hasMajority() ? "verdict.STOP.coverage" : "verdict.STOP.majority");
         };

@@ -40,7 +40,7 @@ final class DamageLabel extends Label {
                     case PAUSE -> "mdi2t-timer-sand";
                     case UNKNOWN -> "mdi2h-help-circle-outline";
                     case GONE -> "mdi2a-alert-outline";
-                    case STOP -> "mdi2a-alert-octagon-outline";
+                    case STOP, LOST -> "mdi2a-alert-octagon-outline";
                 });
     }
 
@@ -49,7 +49,7 @@ final class DamageLabel extends Label {
             case NONE -> Tone.OK;
             case PAUSE -> Tone.INFO;
             case UNKNOWN, GONE -> Tone.WARN;
-            case STOP -> Tone.DANGER;
+            case STOP, LOST -> Tone.DANGER;
         };
     }
 }

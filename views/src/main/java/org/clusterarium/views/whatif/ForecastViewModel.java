@@ -174,7 +174,7 @@ public final class ForecastViewModel {
         return shown.getReadOnlyProperty();
     }
 
-    /** Whether the displayed answer is outdated: since it was computed, nodes have joined, left, failed or changed roles. */
+    /** Whether the displayed answer is outdated: since it was computed, nodes have joined, left, failed, changed roles, or changed whether they can take over. */
     ObservableValue<Boolean> isOutdated() {
         return shown.flatMap(known -> moment.snapshot()
                 .map(now -> known.filter(
@@ -184,7 +184,14 @@ public final class ForecastViewModel {
 
     private static Set<List<Object>> roles(DeploymentSnapshot snapshot) {
         return snapshot.topology().nodes().stream()
-                .map(node -> List.<Object>of(node.id(), node.masterId(), node.has(NodeFlag.FAIL)))
+                .map(node -> List.<Object>of(
+                        node.id(),
+                        node.masterId(),
+                        node.has(NodeFlag.FAIL),
+                        node.has(NodeFlag.NOFAILOVER),
+                        node.masterId()
+                                .filter(master -> snapshot.hasLostLink(node.id(), master))
+                                .isPresent()))
                 .collect(Collectors.toSet());
     }
 

@@ -21,12 +21,14 @@ public record Outlook(Damage damage, String headline, List<Line> lines) {
         NONE,
         /** Slots pause until replicas were promoted. */
         PAUSE,
-        /** Writes stop, and a provider or a controller decides for how long. */
+        /** Writes stop for an unknown time: a provider or a controller decides, or the Sentinels may be unable to promote a replica. */
         UNKNOWN,
         /** Slots are gone until their nodes come back. */
         GONE,
         /** The whole cluster refuses commands. */
-        STOP
+        STOP,
+        /** A replica without the data takes over, and the old master copies it. */
+        LOST
     }
 
     /** One fact of the forecast, with its severity. */

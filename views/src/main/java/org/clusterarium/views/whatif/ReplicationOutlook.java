@@ -1,6 +1,8 @@
 package org.clusterarium.views.whatif;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,41 +40,41 @@ final class ReplicationOutlook implements OutageForecaster {
     public Outlook predict(Set<NodeId> dying, Set<String> hosts) {
         SentinelReports survivingReports = survivingReports(dying, hosts);
         List<Line> lines = new ArrayList<>();
-        int paused = 0;
-        int gone = 0;
-        boolean isUnproven = false;
+        List<Damage> ofMasters = new ArrayList<>();
         for (ClusterNode master : snapshot.topology().masters()) {
             boolean dies = dying.contains(master.id());
-            Optional<String> name = survivingReports
+            Optional<Line> line = survivingReports
                     .nameOf(master.address())
-                    .or(() -> snapshot.sentinels().nameOf(master.address()));
-            if (name.isEmpty()) {
-                if (dies) {
-                    gone++;
-                    lines.add(new Line(Damage.GONE, texts.get("group.alone", names.of(master.id()))));
-                }
-                continue;
-            }
-            FailoverOutlook outlook = FailoverOutlook.of(survivingReports, name.get());
-            boolean isReplaced = outlook.hindrance() == Obstacle.NONE || outlook.hindrance() == Obstacle.UNDER_WAY;
-            if (dies || !isReplaced) {
-                Damage damage = dies && !isReplaced ? Damage.GONE : Damage.PAUSE;
-                lines.add(new Line(
-                        damage,
-                        texts.get(
-                                "group.master",
-                                names.of(master.id()),
-                                name.get(),
-                                words.verdict(
-                                        outlook, names.hasLabNames() ? names::ofAddress : NodeAddress::hostAndPort))));
-            }
-            isUnproven |= dies && outlook.areRightsHidden();
-            paused += dies && isReplaced ? 1 : 0;
-            gone += dies && !isReplaced ? 1 : 0;
+                    .or(() -> snapshot.sentinels().nameOf(master.address()))
+                    .map(name -> watched(master, name, FailoverOutlook.of(survivingReports, name), dies))
+                    .orElseGet(() -> Optional.of(new Line(Damage.GONE, texts.get("group.alone", names.of(master.id()))))
+                            .filter(any -> dies));
+            line.ifPresent(lines::add);
+            line.filter(any -> dies).map(Line::damage).ifPresent(ofMasters::add);
         }
-        Damage worst = gone > 0 ? Damage.GONE : paused > 0 ? Damage.PAUSE : Damage.NONE;
-        String key = worst == Damage.PAUSE && isUnproven ? "group.unproven" : "group." + worst.name();
-        return new Outlook(worst, texts.get(key, gone > 0 ? gone : paused), lines);
+        Damage worst = ofMasters.stream().max(Comparator.naturalOrder()).orElse(Damage.NONE);
+        return new Outlook(worst, texts.get("group." + worst.name(), Collections.frequency(ofMasters, worst)), lines);
+    }
+
+    /** Empty for a master that lives, and that the Sentinels could still replace. */
+    private Optional<Line> watched(ClusterNode master, String name, FailoverOutlook outlook, boolean dies) {
+        Damage damage = damageOfDeath(outlook);
+        if (!dies && (damage == Damage.PAUSE || outlook.hindrance() == Obstacle.NONE)) {
+            return Optional.empty();
+        }
+        String verdict = words.verdict(outlook, names.hasLabNames() ? names::ofAddress : NodeAddress::hostAndPort);
+        return Optional.of(new Line(
+                dies ? damage : Damage.PAUSE, texts.get("group.master", names.of(master.id()), name, verdict)));
+    }
+
+    private static Damage damageOfDeath(FailoverOutlook outlook) {
+        return switch (outlook.hindrance()) {
+            case NONE -> outlook.areRightsHidden() ? Damage.UNKNOWN : Damage.PAUSE;
+            case UNDER_WAY -> Damage.PAUSE;
+            case RENAMED_COMMANDS -> Damage.UNKNOWN;
+            case NO_DATA -> Damage.LOST;
+            default -> Damage.GONE;
+        };
     }
 
     /** The reports that the surviving Sentinels would give after the failure. */

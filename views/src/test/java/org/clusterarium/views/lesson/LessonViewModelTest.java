@@ -376,6 +376,21 @@ class LessonViewModelTest {
     }
 
     @Test
+    void aPageKeepsItsVotesAndStaysInSightWhenAnotherIsInserted() {
+        String text = "# Title\n%s## Vote\n[(X)] yes\n[( )] no\n```experiment\nwait 1\n```";
+        lesson.open(LessonReader.read(text.formatted("")));
+        moment.deployment().set(Optional.of(sample));
+        lesson.vote(1);
+        lesson.goForward();
+
+        lesson.revise(LessonReader.read(text.formatted("## Intro\nHello\n")));
+
+        assertThat(lesson.current().title()).isEqualTo("Vote");
+        assertThat(lesson.votes().of(lesson.current().choices().getFirst())).isEqualTo(1);
+        assertThat(lesson.pendingExperiment()).isEmpty();
+    }
+
+    @Test
     void withoutAnExperimentTheWholeClassVotesBeforeTheAnswerAppears() {
         lesson.open(LessonReader.read("# Title\n## First\n[(X)] yes\n[( )] no\n## Second\nwhy"));
         lesson.vote(1);

@@ -36,10 +36,9 @@ public final class SampleSentinels {
         return recorded(snapshot());
     }
 
-    /** The same group, but the replica that would take over does not tell the rights of the Sentinels. */
-    public static RecordedDeployment withHiddenRights() {
-        PromotionCheck hidden = new PromotionCheck("", Set.of(), Set.of(), false, true);
-        return recorded(snapshot().with(snapshot().sentinels().with(Map.of(AddressId.of(server(2)), hidden))));
+    /** The same group, with this result at the replica that would take over. */
+    public static RecordedDeployment with(PromotionCheck ofSuccessor) {
+        return recorded(snapshot().with(snapshot().sentinels().with(Map.of(AddressId.of(server(2)), ofSuccessor))));
     }
 
     private static RecordedDeployment recorded(DeploymentSnapshot snapshot) {

@@ -13,6 +13,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -137,10 +138,23 @@ class WhatIfViewModelTest {
 
     @Test
     void noPromotionIsPromisedWhileTheRightsOfTheSentinelsAreUnknown() {
-        moment.deployment().set(Optional.of(SampleSentinels.withHiddenRights()));
+        moment.deployment()
+                .set(Optional.of(SampleSentinels.with(new PromotionCheck("", Set.of(), Set.of(), false, true))));
         whatIf.toggleNode(AddressId.of(NodeAddress.of("10.0.0.1", 6379)));
 
         assertThat(outlook().headline())
-                .isEqualTo("Writes to one master stop. Whether the Sentinels may promote a replica is unknown.");
+                .isEqualTo("Writes to one master stop. Whether the Sentinels can promote a replica is unknown.");
+        assertThat(whatIf.choices().get()).noneMatch(host -> host.alone() == Damage.PAUSE);
+    }
+
+    @Test
+    void anEmptySuccessorMeansLostKeys() {
+        moment.deployment()
+                .set(Optional.of(SampleSentinels.with(new PromotionCheck("default", Set.of(), Set.of(), true))));
+        whatIf.toggleNode(AddressId.of(NodeAddress.of("10.0.0.1", 6379)));
+
+        assertThat(outlook().damage()).isEqualTo(Damage.LOST);
+        assertThat(outlook().headline())
+                .isEqualTo("A replica without the data takes over. The keys of one master are lost.");
     }
 }

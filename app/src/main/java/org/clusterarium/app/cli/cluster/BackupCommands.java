@@ -101,7 +101,8 @@ public final class BackupCommands {
     public static final class Restore extends OperationCommand {
         private static final String WITHOUT_CLUSTER =
                 "Such a server loads the backup itself. Stop the Sentinels and all servers."
-                        + " Copy the RDB file of the backup over dump.rdb of the master, and start it first, with appendonly no";
+                        + " Copy the RDB file of the backup over dump.rdb of the master, and start it first, with appendonly no."
+                        + " If it had appendonly yes, then send it CONFIG SET appendonly yes. Otherwise its next start loads the old AOF";
 
         @Parameters(
                 paramLabel = "FOLDER [HOST:PORT]",

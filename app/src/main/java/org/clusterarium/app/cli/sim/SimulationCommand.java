@@ -31,6 +31,7 @@ import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.trace.FailoverStory;
@@ -104,15 +105,14 @@ public abstract class SimulationCommand extends ServerCommand {
     }
 
     private static Scenario copy(Session session) {
+        ClusterSurvey survey = session.survey(Set.of());
         DeploymentSnapshot snapshot = SentinelViews.withSentinels(
                 SnapshotAssembler.assemble(
                         DeploymentSnapshot.EMPTY, session.answers(), Surroundings.REMOTE, WallClock.micros()),
-                session.sentinels(),
+                session.sentinels().with(survey.picture().watching().reports().trials()),
                 ClusterTopology.EMPTY);
         return TwinMaker.of(
-                new HostResolver().mergeHosts(snapshot),
-                session.survey(Set.of()).observation().configuration(),
-                roundTrips(session));
+                new HostResolver().mergeHosts(snapshot), survey.observation().configuration(), roundTrips(session));
     }
 
     private static LongStream roundTrips(Session session) {

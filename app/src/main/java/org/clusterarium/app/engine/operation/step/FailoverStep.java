@@ -76,7 +76,10 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                 .filter(old -> !old.master())
                 .flatMap(old -> ReportedVersion.named(old.version()))
                 .filter(ReportedVersion::staysPausedAfterFailover)
-                .ifPresent(any -> io.ask(step.master(), NodeCommand.of("CLIENT", "UNPAUSE")));
+                .map(any -> io.ask(step.master(), NodeCommand.of("CLIENT", "UNPAUSE")))
+                .filter(NodeReply.Error.class::isInstance)
+                // this user may not end the pause, so the step outlasts it
+                .ifPresent(refused -> io.sleep(PAUSE));
     }
 
     /** The cluster can move a replica to another master at any time, above all during the failovers of a maintenance. */
