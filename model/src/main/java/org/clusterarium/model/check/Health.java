@@ -116,6 +116,11 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
         /** At risk for a while, because a user announced work, or because an operation of this program is under way. */
         MAINTENANCE,
         /** Clients can read and write all keys, also after any one server, host or Sentinel has failed. */
-        HEALTHY
+        HEALTHY;
+
+        /** Whether nothing proves that clients can read and write all keys. */
+        public boolean mayBeOutage() {
+            return this == OUTAGE || this == UNKNOWN;
+        }
     }
 }

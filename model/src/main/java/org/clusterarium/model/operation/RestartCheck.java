@@ -105,6 +105,18 @@ public record RestartCheck(List<Noted> notes, String version) {
                 .map(wanted -> Reason.of(PlanObstacle.OTHER_VERSION, address, reported, wanted));
     }
 
+    /** For a node of a cluster: reports if its new product cannot share the cluster bus with its former one. Only the first such node is reported. */
+    public Optional<Reason> otherBus(Noted now) {
+        if (notes.stream().anyMatch(note -> note.returned() && note.version().equals(now.version()))) {
+            return Optional.empty();
+        }
+        return before(now.node())
+                .flatMap(earlier -> ReportedVersion.named(earlier.version()))
+                .flatMap(former -> ReportedVersion.named(now.version())
+                        .filter(present -> !present.sharesBusWith(former))
+                        .map(present -> Reason.of(PlanObstacle.OTHER_BUS, former.toString(), present.toString())));
+    }
+
     /** Reports if this server cannot read another server's RDB format. A full sync would then leave it empty. */
     private List<Reason> unreadable(Noted now) {
         Map<NodeId, Noted> latest = new LinkedHashMap<>();

@@ -10,12 +10,15 @@ import java.util.stream.Collectors;
  * @param denied permissions that this user lacks, named as in ACL rules
  * @param missing commands that the server does not have under their usual names
  * @param isEmpty whether it is a replica without keys and without a link, while its master has keys
- * @param hidesRights whether the server refuses to tell who the Sentinels' user is, or what it may do
+ * @param hidesRights whether the server does not tell who the Sentinels' user is, or what it may do
  */
 public record PromotionCheck(
         String user, Set<String> denied, Set<String> missing, boolean isEmpty, boolean hidesRights) {
-    /** Nothing was found that would hinder a Sentinel, or the server could not be asked. */
+    /** Nothing was found that would hinder a Sentinel. */
     public static final PromotionCheck FINE = new PromotionCheck("", Set.of(), Set.of(), false);
+
+    /** The server answers other commands, but did not answer this check. */
+    public static final PromotionCheck UNANSWERED = new PromotionCheck("", Set.of(), Set.of(), false, true);
 
     private static final Set<String> AROUND_SLAVEOF = Set.of("multi", "config|rewrite", "client|kill", "exec");
 

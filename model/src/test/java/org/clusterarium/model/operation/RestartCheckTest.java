@@ -106,4 +106,17 @@ class RestartCheckTest {
         assertThat(found(now(FIRST, "redis 7.0.15", "repl-backlog-size", "10485760"), "", false))
                 .containsExactly(PlanObstacle.OTHER_SETTINGS);
     }
+
+    @Test
+    void theFirstNodeThatReturnsWithAnotherClusterBusIsNamed() {
+        Noted valkey = now(FIRST, "valkey 9.1.2", "maxmemory", "0");
+
+        assertThat(new RestartCheck(notes, "").otherBus(valkey))
+                .contains(Reason.of(PlanObstacle.OTHER_BUS, "Redis 8.0.6", "Valkey 9.1.2"));
+        assertThat(new RestartCheck(notes, "").otherBus(now(FIRST, "redis 8.6.3", "maxmemory", "0")))
+                .isEmpty();
+        notes.add(valkey);
+        assertThat(new RestartCheck(notes, "").otherBus(now(SECOND, "valkey 9.1.2", "maxmemory", "0")))
+                .isEmpty();
+    }
 }

@@ -96,7 +96,12 @@ public final class HealthReport {
     }
 
     public int exitCode() {
-        return EXIT_CODES.getOrDefault(health.state(), 1);
+        return exitCode(health.state());
+    }
+
+    /** The exit code of a check that finds this state, as {@code docs/commands.md} lists them. */
+    public static int exitCode(HealthState state) {
+        return EXIT_CODES.getOrDefault(state, 1);
     }
 
     /**

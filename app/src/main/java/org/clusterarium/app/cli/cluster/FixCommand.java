@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.clusterarium.app.cli.base.FixHints;
+import org.clusterarium.app.cli.base.HealthReport;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.session.ConnectionRequest;
@@ -15,6 +16,7 @@ import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.session.SettledCheck;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.ReplicationFinding;
@@ -137,7 +139,7 @@ public final class FixCommand extends OperationCommand.Throttled {
         return cluster.with(AddNodePlanner.asReplicasAgain(cluster.picture(), returning, plan.plan()), notes);
     }
 
-    /** Returns 1 if damage remains, or an outage that no plan repairs. */
+    /** Returns 1 if damage remains, or an outage that no plan repairs. Returns 3 if the checks cannot tell. */
     @Override
     protected int perform(Session session, PreviewedPlan planned) throws IOException {
         int exit = super.perform(session, planned);
@@ -149,16 +151,17 @@ public final class FixCommand extends OperationCommand.Throttled {
         }
         List<Finding> others = otherProblems(session, planned);
         report(others, planned.survey());
-        return others.stream().anyMatch(finding -> finding.state() == HealthState.OUTAGE) ? 1 : 0;
+        HealthState worst = Health.of(others, Health.Circumstances.DEFAULT).state();
+        return worst.mayBeOutage() ? HealthReport.exitCode(worst) : 0;
     }
 
     /** "Nothing to do" or "Done" alone would sound like a healthy cluster. No plan repairs a replica's link or a master that refuses writes. */
     private List<Finding> otherProblems(Session session, PreviewedPlan planned) {
         if (!planned.plan().isEmpty()) {
-            return dryRun ? List.of() : SettledCheck.lastingOutage(session);
+            return dryRun ? List.of() : SettledCheck.possibleOutage(session);
         }
         return HealthCheck.check(planned.survey().observation()).stream()
-                .filter(finding -> finding.state() == HealthState.OUTAGE
+                .filter(finding -> finding.state().mayBeOutage()
                         || finding instanceof ReplicationFinding && finding.state() == HealthState.AT_RISK)
                 .toList();
     }

@@ -33,12 +33,12 @@ public record SettledCheck(
     /** A master keeps its cluster down for up to 5 s after the cause has gone ({@code cluster.c}, CLUSTER_MAX_REJOIN_DELAY). */
     private static final long REJOIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Returns the findings of an outage that has not ended by itself a few seconds after a change. */
-    public static List<Finding> lastingOutage(Session session) {
-        Predicate<Finding> isOutage = finding -> finding.state() == HealthState.OUTAGE;
+    /** Returns the findings that show an outage, or could hide one, and have not ended by themselves a few seconds after a change. */
+    public static List<Finding> possibleOutage(Session session) {
+        Predicate<Finding> isOpen = finding -> finding.state().mayBeOutage();
         SettledCheck last =
-                repeatWhile(session.refresh(), REJOIN_NANOS + Session.SETTLING_NANOS, check -> check.finds(isOutage));
-        return HealthRules.findings(last.evidence).stream().filter(isOutage).toList();
+                repeatWhile(session.refresh(), REJOIN_NANOS + Session.SETTLING_NANOS, check -> check.finds(isOpen));
+        return HealthRules.findings(last.evidence).stream().filter(isOpen).toList();
     }
 
     /** Checks the servers, and waits for transient problems such as a handshake to clear. */

@@ -195,6 +195,17 @@ class UnverifiedRolesTest {
     }
 
     @Test
+    void aRepairEndsAsUnknownIfAMasterHidesWhetherItTakesWrites() {
+        TestDeployment cluster = keep(TestDeployment.cluster(2, 0));
+        cluster.server(1).ask("ACL", "SETUSER", "default", "-info");
+
+        assertThat(commands.execute("cluster", "fix", name(cluster.server(0)), "--yes"))
+                .as(commands.said())
+                .isEqualTo(3);
+        assertThat(commands.said()).containsPattern("INFO is denied .*" + name(cluster.server(1)));
+    }
+
+    @Test
     void anOpenSlotWaitsForTheRepairOfLostSlots() {
         TestDeployment cluster = keep(TestDeployment.cluster(3, 0));
         RedisProcess source = cluster.server(0);

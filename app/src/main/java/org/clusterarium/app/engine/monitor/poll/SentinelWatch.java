@@ -204,7 +204,9 @@ public final class SentinelWatch implements AutoCloseable {
                 .forEach(server ->
                         idsByAddress.put(routes.get().reachable(server).withoutBus(), AddressId.of(server)));
         Thread.ofVirtual().name("sentinel-trials").start(() -> {
-            Map<NodeId, PromotionCheck> found = new LinkedHashMap<>();
+            // a silent server keeps its last result
+            Map<NodeId, PromotionCheck> found = new LinkedHashMap<>(trials);
+            found.keySet().retainAll(idsByAddress.values());
             SentinelTrials.ask(gateway.forPolling(), List.copyOf(idsByAddress.keySet()))
                     .forEach((reachableAddress, trial) -> found.put(
                             idsByAddress.getOrDefault(reachableAddress, AddressId.of(reachableAddress)), trial));

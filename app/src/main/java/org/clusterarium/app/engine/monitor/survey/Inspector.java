@@ -209,7 +209,7 @@ public final class Inspector {
             NodeInfo info = answer.info();
             ServerState master = facts.getOrDefault(AddressId.of(info.masterAddress()), ServerState.UNKNOWN);
             boolean isEmpty = !info.master() && !info.masterLinkUp() && info.keys() == 0 && master.keys() > 0;
-            PromotionCheck trial = asked.getOrDefault(answer.address(), PromotionCheck.FINE);
+            PromotionCheck trial = asked.getOrDefault(answer.address(), PromotionCheck.UNANSWERED);
             answer.id()
                     .ifPresent(id -> trials.put(
                             id,

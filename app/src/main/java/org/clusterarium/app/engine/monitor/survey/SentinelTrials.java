@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.monitor.survey;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,8 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.AclRules;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.PromotionCheck;
 
@@ -48,18 +51,23 @@ public final class SentinelTrials {
 
     private SentinelTrials() {}
 
-    /** Checks all servers in parallel. Blocks. */
+    /** Checks all servers in parallel, and leaves out those that do not answer. Blocks. */
     public static Map<NodeAddress, PromotionCheck> ask(ClusterGateway gateway, List<NodeAddress> servers) {
-        return NodeQueries.each(servers, server -> ask(gateway, server, FAILOVER));
+        Map<NodeAddress, PromotionCheck> answered = new LinkedHashMap<>();
+        NodeQueries.each(servers, server -> ask(gateway, server, FAILOVER))
+                .forEach((server, check) -> check.ifPresent(known -> answered.put(server, known)));
+        return answered;
     }
 
     /**
-     * Checks one server. One that does not answer counts as fine, because other checks report it.
+     * Checks one server. The stage never fails.
      *
      * @param rights command names as in ACL rules
+     * @return empty if the server does not answer
      */
-    public static CompletionStage<PromotionCheck> ask(ClusterGateway gateway, NodeAddress server, List<String> rights) {
-        return gateway.sendAll(server, QUESTIONS)
+    public static CompletionStage<Optional<PromotionCheck>> ask(
+            ClusterGateway gateway, NodeAddress server, List<String> rights) {
+        return answers(gateway, server, QUESTIONS)
                 .thenCompose(replies -> {
                     Set<String> missing = missing(replies.get(1));
                     Matcher user = SENTINEL_USER.matcher(replies.get(0).text().orElse(""));
@@ -72,7 +80,18 @@ public final class SentinelTrials {
                             .thenApply(denied -> new PromotionCheck(
                                     user.group(1), denied.orElse(Set.of()), missing, false, denied.isEmpty()));
                 })
-                .exceptionally(refused -> PromotionCheck.FINE);
+                .thenApply(Optional::of)
+                .exceptionally(silent -> Optional.empty());
+    }
+
+    /** Fails if a reply is missing, because that would read as "nothing is denied". */
+    private static CompletionStage<List<NodeReply>> answers(
+            ClusterGateway gateway, NodeAddress server, List<NodeCommand> questions) {
+        return gateway.sendAll(server, questions)
+                .thenCompose(replies -> replies.stream().allMatch(NodeReply::answered)
+                        ? CompletableFuture.completedStage(replies)
+                        : CompletableFuture.failedStage(
+                                new RefusedException(PlanObstacle.UNREACHABLE, server.hostAndPort())));
     }
 
     private static Set<String> missing(NodeReply commands) {
@@ -90,8 +109,8 @@ public final class SentinelTrials {
     /** Returns the rights that the user lacks; empty if the server does not tell. Tries one ACL DRYRUN first, because the server logs each one that it denies. */
     private static CompletionStage<Optional<Set<String>>> denied(
             ClusterGateway gateway, NodeAddress server, String user, List<String> rights) {
-        return gateway.send(server, AclRights.dryRun(user, rights.getFirst()))
-                .thenCompose(first -> first instanceof NodeReply.Text
+        return answers(gateway, server, List.of(AclRights.dryRun(user, rights.getFirst())))
+                .thenCompose(first -> first.getFirst() instanceof NodeReply.Text
                         ? deniedByDryRun(gateway, server, user, rights).thenApply(Optional::of)
                         : deniedByRules(gateway, server, user, rights));
     }
@@ -104,7 +123,7 @@ public final class SentinelTrials {
                 NodeCommand.of("ACL", "GETUSER", user),
                 NodeCommand.of(
                         Stream.concat(Stream.of("COMMAND", "INFO"), commands).toArray()));
-        return gateway.sendAll(server, questions).thenApply(replies -> {
+        return answers(gateway, server, questions).thenApply(replies -> {
             Map<String, NodeReply> fields = replies.getFirst().fields();
             List<NodeReply> descriptions = replies.getLast().items();
             if (!fields.containsKey("commands")
@@ -129,7 +148,8 @@ public final class SentinelTrials {
 
     private static CompletionStage<Set<String>> deniedByDryRun(
             ClusterGateway gateway, NodeAddress server, String user, List<String> rights) {
-        return gateway.sendAll(
+        return answers(
+                        gateway,
                         server,
                         rights.stream()
                                 .map(right -> AclRights.dryRun(user, right))

@@ -245,7 +245,7 @@ final class SentinelFailoverStep implements Step {
     private boolean sendCoordinatedFailover(StepIo io) {
         var rights =
                 io.await(SentinelTrials.ask(context.gateway(), context.addressOf(master), SentinelTrials.COORDINATION));
-        if (!rights.denied().isEmpty()) {
+        if (rights.filter(known -> !known.denied().isEmpty()).isPresent()) {
             return false;
         }
         return FailoverLeader.isAccepted(leader.sendCoordinatedFailover(io));

@@ -31,6 +31,7 @@ final class VerifyRestartStep implements Step {
             .toList();
 
     private final List<NodeId> nodes;
+    private final boolean isCluster;
     private final RestartCheck check;
     private final Set<Reason> accepted = new HashSet<>();
 
@@ -42,6 +43,7 @@ final class VerifyRestartStep implements Step {
 
     VerifyRestartStep(StepContext context, PlanStep.VerifyRestart step) {
         nodes = step.nodes();
+        isCluster = context.isCluster();
         check = new RestartCheck(context.notes(), step.version());
     }
 
@@ -128,6 +130,9 @@ final class VerifyRestartStep implements Step {
             notes.add(now);
             if (isNeeded(now, replies.get(i))) {
                 found.addFirst(Reason.of(PlanObstacle.NEEDED_NOW, now.node()));
+            }
+            if (isCluster) {
+                check.otherBus(now).ifPresent(found::add);
             }
             found.addAll(check.differences(now, emptyRunIds.contains(now.runId())));
         }
