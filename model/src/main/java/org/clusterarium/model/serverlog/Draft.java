@@ -8,9 +8,8 @@ import java.util.Set;
 
 /** An outcome while its causes and its evidence are collected. */
 final class Draft {
-    /** A planned failover stops no client, so it ranks below all that does. Of two outages, the longer one is worse. */
-    static final Comparator<Draft> WORST_FIRST = Comparator.comparing((Draft draft) ->
-                    draft.isPlanned && draft.result.number() == 0 ? Claim.Kind.CANNOT_WRITE : draft.result.kind())
+    /** Of two outages, the longer one is worse. */
+    static final Comparator<Draft> WORST_FIRST = Comparator.comparing(Draft::rank)
             .thenComparing(draft -> draft.isPlanned)
             .thenComparingLong(
                     draft -> draft.result.kind() == Claim.Kind.CLUSTER_WAS_DOWN ? -draft.result.number() : 0);
@@ -24,9 +23,20 @@ final class Draft {
     /** Whether it is a failover that a client requested while the master was up. */
     boolean isPlanned;
 
+    /** Whether it is about a node that has probably left its cluster, although no line says so. */
+    boolean followsRemoval;
+
     Draft(Claim result, long startMicros) {
         this.result = result;
         this.startMicros = startMicros;
+    }
+
+    /** A planned failover and a removal stop no client, so they rank below all that does. */
+    private Claim.Kind rank() {
+        if (followsRemoval) {
+            return Claim.Kind.SERVER_LOST;
+        }
+        return isPlanned && result.number() == 0 ? Claim.Kind.CANNOT_WRITE : result.kind();
     }
 
     /** An outcome that one line proves together with its cause. */

@@ -365,6 +365,22 @@ class LogIncidentsTest {
                 .containsExactly(2L, 3L);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodeThatAloneCallsTheClusterDownIsTheWorstIncidentOnlyIfOthersMissIt(boolean isMissed) {
+        String leaving = START + "3 M # Cluster state changed: ok\n200 M # Cluster state changed: fail\n"
+                + "210 M # Redis is now ready to exit, bye bye...";
+        String other =
+                "3 M # Cluster state changed: ok\n20 M # Cluster state changed: fail\n24 M # Cluster state changed: ok\n"
+                        + (isMissed ? FAIL.replace("20 M", "201 M") : "");
+
+        assertThat(read(List.of(leaving, other)).incidents())
+                .hasSize(2)
+                .first()
+                .extracting(incident -> incident.outcomes().getFirst().result().kind())
+                .isEqualTo(isMissed ? Claim.Kind.CLUSTER_STAYS_DOWN : Claim.Kind.CLUSTER_WAS_DOWN);
+    }
+
     @Test
     void warningsThatAreNotUnderstoodAreCounted() {
         LogReport report = read(List.of(START + "5 M # Something new went wrong\n6 M * Something routine"));
