@@ -1,6 +1,7 @@
 package org.clusterarium.embeddednode.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.stream.IntStream;
 import org.clusterarium.embeddednode.core.HostFacts;
@@ -63,9 +64,33 @@ class MeasurementsTest {
     @Test
     void memoryStatsAgreeWithInfo() {
         node.reply("MSET", "a", "x".repeat(5000), "b", "1");
-        String dataset = node.reply("INFO", "memory").replaceAll("(?s).*used_memory_dataset:(\\d+).*", "$1");
-        assertThat(Long.parseLong(dataset)).isBetween(5000L, 6000L);
+        long dataset = datasetBytes();
+        assertThat(dataset).isBetween(5000L, 6000L);
         assertThat(node.reply("MEMORY", "STATS")).contains("$keys.count, :2,", "$dataset.bytes, :" + dataset + ",");
+    }
+
+    @Test
+    void theMemoryOfManyKeysFollowsTheirNumberAtOnceAndTheirSizeWithinASecond() {
+        fill(1_000, 1_000);
+        long first = datasetBytes();
+        fill(1_050, 1_000);
+        assertThat(datasetBytes()).isCloseTo(first * 105 / 100, withinPercentage(1));
+
+        fill(1_050, 3_000);
+        node.tickAfterMillis(1_000);
+        assertThat(datasetBytes()).isGreaterThan(1_050 * 3_000);
+
+        node.reply("FLUSHALL");
+        fill(1, 10);
+        assertThat(datasetBytes()).isLessThan(200);
+    }
+
+    private void fill(int keys, int bytes) {
+        IntStream.range(0, keys).forEach(i -> node.reply("SET", "key" + i, "x".repeat(bytes)));
+    }
+
+    private long datasetBytes() {
+        return Long.parseLong(node.reply("INFO", "memory").replaceAll("(?s).*used_memory_dataset:(\\d+).*", "$1"));
     }
 
     @Test

@@ -27,10 +27,24 @@ final class MemoryReport {
         }
     }
 
+    /** A measurement of all keys, at a time in Unix milliseconds. */
+    private record Sample(long millis, long keys, long bytes) {
+        private static final int MIN_KEYS = 500;
+        private static final long MAX_AGE_MILLIS = 1_000;
+
+        /** Whether it still gives the average size of so many keys: it is recent, and their number has changed by a tenth at most. */
+        boolean holdsFor(long presentKeys, long nowMillis) {
+            return keys >= MIN_KEYS
+                    && Math.abs(nowMillis - millis) < MAX_AGE_MILLIS
+                    && Math.abs(presentKeys - keys) <= keys / 10;
+        }
+    }
+
     private final NodeEnvironment node;
     private final Databases keyspace;
     private final HostFacts host;
     private long peak;
+    private Sample sample = new Sample(0, 0, 0);
 
     MemoryReport(NodeEnvironment node, Databases keyspace, HostFacts host) {
         this.node = node;
@@ -42,12 +56,22 @@ final class MemoryReport {
         long replicas =
                 node.clients().all().stream().filter(client -> client.isReplica).count();
         Usage use = new Usage(
-                keyspace.memoryBytes(),
+                datasetBytes(),
                 node.replication().backlogBytes(),
                 (node.clients().all().size() - replicas) * CLIENT_BYTES,
                 replicas * CLIENT_BYTES);
         peak = Math.max(peak, use.total());
         return use;
+    }
+
+    /** Labs ask five times a second. A new sample for each answer took a fifth of the time of a simulation. */
+    private long datasetBytes() {
+        long keys = keyspace.size();
+        if (!sample.holdsFor(keys, node.nowMillis())) {
+            sample = new Sample(node.nowMillis(), keys, keyspace.memoryBytes());
+            return sample.bytes();
+        }
+        return Math.round((double) sample.bytes() / sample.keys() * keys);
     }
 
     private static double percent(long part, long whole) {

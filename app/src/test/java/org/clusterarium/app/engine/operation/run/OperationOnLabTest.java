@@ -67,6 +67,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The work of a DBA, on the Java nodes of a lab, real or simulated, while the probe writes. */
 class OperationOnLabTest {
     private static final LabOptions QUICK = new LabOptions(3, 3, 1, 0, 5_000);
+    private static final int NEW_SLOTS = 300;
 
     private final AtomicBoolean killed = new AtomicBoolean();
 
@@ -368,12 +369,12 @@ class OperationOnLabTest {
 
     @Test
     void aNodeThatReturnsDuringARemovalForgetsTheRemovedOneToo() {
-        VirtualLab.Options six = new VirtualLab.Options("test", new LabOptions(4, 4, 1, 7_000, 1_000), 12);
+        VirtualLab.Options six = new VirtualLab.Options("test", new LabOptions(3, 3, 1, 7_000, 1_000), 12);
         try (SimulatedSession session = SimulatedSession.start(six, OperationOnLabTest::work)) {
             VirtualLab lab = done(session.lab());
             Operations operations = lab.operations().orElseThrow();
             List<ClusterNode> masters = lab.latest().topology().masters();
-            NodeId leaving = masters.getFirst().id();
+            NodeId leaving = addMasterWithSlots(lab).id();
             NodeId away = lab.latest()
                     .topology()
                     .replicasOf(masters.getLast().id())
@@ -390,10 +391,11 @@ class OperationOnLabTest {
             done(operations.start(
                     RemoveNodePlanner.plan(
                             picture(operations), new RemoveNodeRequest(leaving, Measure.SLOTS, false, true)),
-                    OperationPace.CLASSROOM));
+                    new OperationPace(0, 2)));
 
             done(lab.inject(new Fault.BootNode(away)));
             Await.until("it is back", () -> picture(operations).topology().isUsable(away));
+            assertThat(well(operations).doneSlots()).isLessThan(NEW_SLOTS);
             operations.setPace(OperationPace.FULL);
             awaitDone(operations);
 
@@ -482,9 +484,21 @@ class OperationOnLabTest {
         Operations operations = shown.operations().orElseThrow();
         Lab lab = shown.lab().orElseThrow();
         assertThatThrownBy(() -> done(lab.startNode("host09"))).hasMessageContaining("host09");
-        NodeAddress address = done(lab.startNode("host02"));
+        EmptyNode newcomer = addMasterWithSlots(shown);
+        run(
+                operations,
+                RemoveNodePlanner.plan(
+                        picture(operations), new RemoveNodeRequest(newcomer.id(), Measure.SLOTS, false, true)));
+        Await.until("it is gone", () -> size(shown) == 6);
+        return newcomer.address();
+    }
+
+    private static EmptyNode addMasterWithSlots(Deployment shown) {
+        Operations operations = shown.operations().orElseThrow();
+        NodeAddress address = done(shown.lab().orElseThrow().startNode("host02"));
         EmptyNode newcomer = done(operations.inspection().candidate(address));
         assertThat(newcomer.host()).isEqualTo("host02");
+        assertThat(newcomer.address()).isEqualTo(address);
 
         run(operations, AddNodePlanner.asMaster(picture(operations), newcomer, Optional.empty()));
         NodeId giver = picture(operations).topology().masters().stream()
@@ -495,13 +509,8 @@ class OperationOnLabTest {
         run(
                 operations,
                 ReshardPlanner.plan(
-                        picture(operations), new ReshardRequest.Number(newcomer.id(), 300, List.of(giver))));
-        run(
-                operations,
-                RemoveNodePlanner.plan(
-                        picture(operations), new RemoveNodeRequest(newcomer.id(), Measure.SLOTS, false, true)));
-        Await.until("it is gone", () -> size(shown) == 6);
-        return address;
+                        picture(operations), new ReshardRequest.Number(newcomer.id(), NEW_SLOTS, List.of(giver))));
+        return newcomer;
     }
 
     private static int size(Deployment shown) {
