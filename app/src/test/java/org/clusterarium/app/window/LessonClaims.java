@@ -206,6 +206,8 @@ abstract class LessonClaims {
 
         assertThat(printed.get(5).lines()).hasSize(6);
         assertThat(printed.get(9)).contains("cluster_state:ok", "cluster_size:3");
+        assertThat(printed).anyMatch(answer -> answer.startsWith("(error) CLUSTERDOWN"));
+        assertThat(results.reversed()).extracting(Result::isClusterDown).startsWith(false, true);
         assertThat(results.getLast().outageMicros()).isPositive();
     }
 
@@ -238,7 +240,7 @@ abstract class LessonClaims {
     void aServerComesAndGoes() {
         give("grow-and-shrink");
 
-        assertThat(printed.get(2)).as(() -> String.join("\n\n", printed)).contains("4096 slots");
+        assertThat(printed.get(1)).as(() -> String.join("\n\n", printed)).contains("[OK] 4096 slots", "has no replica");
         assertThat(printed).noneMatch(text -> text.contains("(error)") || text.contains("ERR"));
         assertThat(masters(2)).hasSize(3);
     }

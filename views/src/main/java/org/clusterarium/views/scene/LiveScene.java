@@ -89,7 +89,7 @@ public final class LiveScene {
         layout.spots()
                 .forEach(spot -> actor(spot.id()).ifPresent(actor -> figures.addAll(nodes.draw(actor, spot, focus))));
         labels.addAll(hosts.labels());
-        pillTracks = new PillTracks(layout, labels, bounds);
+        pillTracks = new PillTracks(layout, labels, hosts.switches(), bounds);
     }
 
     /** The room for the boxes. */

@@ -17,16 +17,18 @@ final class PillTracks {
 
     private final Layout layout;
     private final List<Box> labels;
+    private final List<Box> buttons;
     private final Box bounds;
     private final Map<Track, List<Box>> places = new HashMap<>();
 
-    PillTracks(Layout layout, List<Figure.Text> labels, Box bounds) {
+    PillTracks(Layout layout, List<Figure.Text> labels, List<Switch> buttons, Box bounds) {
         this.layout = layout;
         this.labels = labels.stream().map(Figure.Text::box).toList();
+        this.buttons = buttons.stream().map(Switch::box).toList();
         this.bounds = bounds;
     }
 
-    /** The box of a message's label. It avoids both end nodes, and the scene's labels too if there is room. */
+    /** The box of a message's label. It avoids both end nodes. If there is room, it also avoids the buttons, which would cover it, and then the scene's labels. */
     Box place(Particle message, Curve lane, double width) {
         List<Box> free = places.computeIfAbsent(
                 new Track(message.from(), message.to(), width), track -> freePlaces(track, lane));
@@ -48,8 +50,13 @@ final class PillTracks {
                 .mapToObj(step -> pillAt(lane, step / (double) STEPS, track.width()))
                 .filter(pill -> isClear(pill, ends))
                 .toList();
-        List<Box> clear = between.stream().filter(pill -> !touchesLabel(pill)).toList();
-        return clear.isEmpty() ? between : clear;
+        return avoiding(labels, avoiding(buttons, between));
+    }
+
+    /** The places that are clear of these boxes; all places if none is. */
+    private static List<Box> avoiding(List<Box> taken, List<Box> places) {
+        List<Box> clear = places.stream().filter(pill -> isClear(pill, taken)).toList();
+        return clear.isEmpty() ? places : clear;
     }
 
     private static boolean isClear(Box pill, List<Box> taken) {

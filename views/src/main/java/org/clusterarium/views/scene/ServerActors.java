@@ -420,7 +420,8 @@ final class ServerActors {
         return isNoticed || isUncounted
                 ? Optional.empty()
                 : countedBySentinelsSince(node)
-                        .or(() -> silentSince(node))
+                        .or(() -> Stream.concat(silentSince(node).stream(), cutOffSince(node).stream())
+                                .min(Long::compare))
                         .filter(any -> !snapshot.isUnknownToOthers(node.id()))
                         .flatMap(since -> timeoutMillis(node).map(millis -> new Actor.Timer(since, millis * 1_000)));
     }
@@ -444,6 +445,10 @@ final class ServerActors {
             return events.silentSince(node.id())
                     .or(() -> status(node).filter(NodeStatus::hasFigures).map(NodeStatus::asOfMicros));
         }
+        return cutOffSince(node);
+    }
+
+    private Optional<Long> cutOffSince(ClusterNode node) {
         return moment.isCutOff(node.address())
                 ? events.cutSince().stream().boxed().findFirst()
                 : Optional.empty();

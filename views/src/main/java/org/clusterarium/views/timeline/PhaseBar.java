@@ -134,7 +134,10 @@ final class PhaseBar {
     }
 
     private String name(Phase phase) {
-        boolean hasFailures = phase.kind() == Phase.Kind.BEFORE && !earlier.isEmpty();
+        // the story can begin before the phases do, as with a cut that a kill follows
+        long storyMicros = incidentStartMicros.orElse(Long.MAX_VALUE);
+        boolean hasFailures = phase.kind() == Phase.Kind.BEFORE
+                && earlier.stream().anyMatch(failure -> failure.fromMicros() < storyMicros);
         return messages.get(
                 hasFailures ? "phase.earlierFailures" : "phase." + phase.kind().name());
     }

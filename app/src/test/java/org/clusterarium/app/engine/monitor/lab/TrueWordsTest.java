@@ -391,6 +391,22 @@ class TrueWordsTest {
                 .doesNotContain(Phase.Kind.OFF);
     }
 
+    @Test
+    void theRingOfAMasterThatIsKilledBehindACutCountsFromTheCut() {
+        VirtualLab lab = form(new LabOptions(3, 3, 1, 7000, 5_000));
+        NodeId master = lab.nodes().stream()
+                .filter(node -> node.host().name().equals("host01"))
+                .findFirst()
+                .orElseThrow()
+                .id();
+        play(lab, new Fault.Partition(List.of("host01")), 2);
+
+        play(lab, new Fault.KillHost("host01"), 1);
+
+        assertThat(lab.nowMicros() - timer(lab, master).orElseThrow().fromMicros())
+                .isCloseTo(3 * SECOND, within(1_000L));
+    }
+
     private static Optional<Actor.Timer> timer(VirtualLab lab, NodeId node) {
         Moment moment = Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline()).at(lab.nowMicros()));
         return new LiveScene(moment, Focus.NONE, new Viewport(900, 450, Locale.ENGLISH, true, false))
