@@ -14,6 +14,8 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param rate commands per second
  */
 public record ClientConnection(NodeAddress node, Map<String, String> fields, double rate) {
+    static final String TOTAL_COMMANDS = "tot-cmds";
+
     public ClientConnection {
         fields = Map.copyOf(fields);
     }
@@ -72,6 +74,11 @@ public record ClientConnection(NodeAddress node, Map<String, String> fields, dou
     /** Whether the client is a replica of the node, its master, or a Sentinel (recognized by its client name). */
     public boolean isServer() {
         return text("flags").contains("S") || isMasterLink() || text("name").startsWith("sentinel-");
+    }
+
+    /** Whether the server counts the commands of each client, as Redis 8.2 and Valkey 8 do. Otherwise the rate is an estimate. */
+    boolean isCounted() {
+        return fields.containsKey(TOTAL_COMMANDS);
     }
 
     /** Whether it sent something in the last second. */

@@ -154,6 +154,11 @@ public record ClientList(List<ClientConnection> clients) {
         return Math.round(rate(clients));
     }
 
+    /** Whether some server does not count the commands of each client. Their rates then rest on the last command of each. */
+    public boolean isEstimated() {
+        return !clients.stream().allMatch(ClientConnection::isCounted);
+    }
+
     /** How many addresses the clients have. */
     public int addresses() {
         return groups(ClientConnection::host).size();

@@ -86,6 +86,8 @@ public record Claim(Kind kind, String server, String other, long number) {
         VOTE_DENIED,
         TOO_FEW_VOTES,
         LOGIN_REFUSED,
+        /** The master answered the replica's PING with the error {@code other}. */
+        PING_REFUSED,
         BUFFER_FULL,
         COPY_TIMED_OUT,
         /** The replica cannot read the format {@code number}. */

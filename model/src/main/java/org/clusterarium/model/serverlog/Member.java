@@ -22,7 +22,7 @@ final class Member {
     boolean isSuspected;
     boolean hasFailed;
     boolean isSilent;
-    /** Whether its log says that it has lost its master, and has not synchronized since. */
+    /** Whether its log says that it has lost its master or has begun a sync, and has not synchronized since. */
     boolean isLinkDown;
 
     /** Whether it reports the cluster state as fail, and so refuses commands. */
@@ -76,6 +76,7 @@ final class Member {
 
     void beginSync(long micros) {
         syncStartMicros = micros;
+        isLinkDown = true;
     }
 
     /** Returns the microseconds from the start of its last sync until the given time; 0 if the logs show no start. */

@@ -118,6 +118,10 @@ enum RemarkKind {
                     + "|Unexpected reply to PSYNC from master: -NOPERM|MASTER aborted replication with an error: NOPERM"
                     + "|Unexpected reply to PSYNC from primary: -NOPERM|PRIMARY aborted replication with an error: NOPERM",
             ".*"),
+    /** The server's master answers its PING with the lasting error {@code subject}, as in protected mode. */
+    PING_REFUSED(
+            "Error reply to PING from ",
+            "(?:master|primary): '-(?<subject>(?:DENIED|MISCONF|ERR) .*?)(?: because|[.,']).*"),
     /** The server lost its replica at {@code subject}. */
     REPLICA_LOST("Connection with replica |Connection with slave ", "(?<subject>\\S+:\\d+) lost\\."),
     /** The server's replica at {@code subject} does not answer. */

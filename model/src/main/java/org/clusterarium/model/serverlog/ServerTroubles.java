@@ -37,6 +37,7 @@ final class ServerTroubles {
         addEach(own, RemarkKind.DISK_FULL, Kind.CANNOT_WRITE, Kind.DISK_FULL);
         addEach(own, RemarkKind.SAVE_FAILED, Kind.CANNOT_WRITE, Kind.FILE_ERROR);
         addEach(own, RemarkKind.LOGIN_REFUSED, Kind.CANNOT_SYNC, Kind.LOGIN_REFUSED);
+        addEach(own, RemarkKind.PING_REFUSED, Kind.CANNOT_SYNC, Kind.PING_REFUSED);
         addEach(own, RemarkKind.COPY_TIMED_OUT, Kind.CANNOT_SYNC, Kind.COPY_TIMED_OUT);
         addEach(own, RemarkKind.UNRESOLVED, Kind.NAME_UNUSABLE, Kind.UNRESOLVED);
         addEach(own, RemarkKind.FORMAT_UNKNOWN, Kind.CANNOT_SYNC, Kind.FORMAT_UNKNOWN);

@@ -29,8 +29,22 @@ record Silence(long micros, NodeId node, boolean isOver) {
 
     /** A log remark with the node that wrote it. Its time is corrected for clock offsets. */
     record Statement(NodeId by, Remark remark) {
+        private static final List<RemarkKind> BEFORE_PROMOTION = List.of(
+                RemarkKind.SUSPECTS,
+                RemarkKind.AGREED,
+                RemarkKind.TOLD,
+                RemarkKind.DELAYED,
+                RemarkKind.ELECTION,
+                RemarkKind.VOTED);
+
+        /** An election takes less than the millisecond that logs show, so its steps of one millisecond get their natural order. */
         static final Comparator<Statement> BY_TIME =
-                Comparator.comparingLong(statement -> statement.remark().micros());
+                Comparator.comparingLong(Statement::micros).thenComparingInt(Statement::stepOfElection);
+
+        private int stepOfElection() {
+            int step = BEFORE_PROMOTION.indexOf(remark.kind());
+            return step < 0 ? BEFORE_PROMOTION.size() : step;
+        }
 
         long micros() {
             return remark.micros();

@@ -6,14 +6,40 @@ import java.util.List;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientListTest {
     private static final NodeAddress NODE = NodeAddress.of("10.0.0.2", 7001);
 
     private static ClientSample sample(String calls, String... clients) {
+        return sample(0, calls, clients);
+    }
+
+    private static ClientSample sample(int accepted, String calls, String... clients) {
         return ClientSample.parse(
                 NODE,
-                List.of(new NodeReply.Int(1), NodeReply.Text.of(calls), NodeReply.Text.of(String.join("\n", clients))));
+                List.of(
+                        new NodeReply.Int(1),
+                        NodeReply.Text.of(calls),
+                        NodeReply.Text.of(String.join("\n", clients)),
+                        NodeReply.Text.of("total_connections_received:" + accepted)));
+    }
+
+    /** Clients that have come and gone in between could have sent the other commands. */
+    @ParameterizedTest
+    @CsvSource({"0, 4020", "50, 20"})
+    void aClientIsCreditedWithCommandsThatWereNotItsLast(int newConnections, double rate) {
+        String[] clients = {"id=7 addr=10.0.0.9:500 idle=0 cmd=set", "id=8 addr=10.0.0.8:1 idle=0 cmd=info"};
+        ClientSample now = sample(
+                newConnections,
+                "cmdstat_get:calls=4000\r\ncmdstat_set:calls=20\r\ncmdstat_info:calls=2\r\ncmdstat_cluster|nodes:calls=2",
+                clients);
+
+        ClientList list = new ClientList(now.since(sample("", clients), 1));
+
+        assertThat(list.clients()).extracting(ClientConnection::rate).containsExactly(rate, 2.0);
+        assertThat(list.isEstimated()).isTrue();
     }
 
     @Test

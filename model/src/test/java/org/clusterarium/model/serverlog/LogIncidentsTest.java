@@ -34,6 +34,8 @@ class LogIncidentsTest {
     private static final String BY_SENTINEL = " (user request from 'id=11 name=sentinel-8fb6fa3f-cmd cmd=exec')";
     private static final String RESET =
             "1 X # +sdown master shop 10.0.0.1 6379\n9 X # +reset-master master shop 10.0.0.1 6379\n";
+    private static final String DENIED =
+            "1 S # Error reply to PING from master: '-DENIED Redis is running in protected mode because it is enabled.'\n";
     private static final String SHUTDOWN = "5 M # Redis is now ready to exit, bye bye...\n";
     private static final String RESTART_FROM_SNAPSHOT =
             "9 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n9 M * DB loaded from disk: 0.1 seconds\n"
@@ -166,6 +168,7 @@ class LogIncidentsTest {
                         "1 M * Ready to accept connections\n9 S * Connecting to MASTER 10.0.0.2:6379\n9 S * REPLICAOF 10.0.0.2:6379 enabled"
                                 + BY_SENTINEL),
                 of("FAILOVER SENTINEL_ORDERED", "9 M * MASTER MODE enabled" + BY_SENTINEL),
+                of("CANNOT_SYNC PING_REFUSED", "1 S * Connecting to MASTER 10.0.0.1:6379\n" + DENIED),
                 of("SENTINEL_IDLE TILT", "1 X # +tilt #tilt mode entered\n31 X # -tilt #tilt mode exited"),
                 of("NAME_UNUSABLE UNRESOLVED", "1 X # Failed to resolve hostname 'redis-0.redis'"));
     }
@@ -379,6 +382,30 @@ class LogIncidentsTest {
                 .first()
                 .extracting(incident -> incident.outcomes().getFirst().result().kind())
                 .isEqualTo(isMissed ? Claim.Kind.CLUSTER_STAYS_DOWN : Claim.Kind.CLUSTER_WAS_DOWN);
+    }
+
+    @Test
+    void aReplicaHasNoLinkFromTheStartOfASyncToItsEnd() {
+        String replica = "1 S * Running mode=cluster, port=7000.\n1 S * Node configuration loaded, I'm " + B
+                + "\n1 S * Connecting to MASTER 10.0.0.1:7000\n1 S * MASTER <-> REPLICA sync started\n" + DENIED
+                + "9 S * MASTER <-> REPLICA sync: Finished with success";
+
+        assertThat(read(List.of(START, replica)).recording().snapshots())
+                .extracting(snapshot -> snapshot.nodes().get(new NodeId(B)).masterLinkUp())
+                .endsWith(false, true);
+    }
+
+    @Test
+    void theStepsOfAnElectionInOneMillisecondHaveTheirNaturalOrder() {
+        String vote = "21 M # Failover auth granted to " + B + " for epoch 9";
+        String candidate = "1 S * Node configuration loaded, I'm " + B + "\n1 S * Connecting to MASTER 10.0.0.1:7000\n"
+                + "21 S # Starting a failover election for epoch 9.\n21 S # Failover election won: I'm the new master.";
+
+        assertThat(read(List.of(START, FAIL + vote, candidate, FAIL + vote))
+                        .recording()
+                        .events())
+                .extracting(event -> event.getClass().getSimpleName())
+                .containsSubsequence("ElectionStarted", "VoteGranted", "VoteGranted", "Promoted");
     }
 
     @Test

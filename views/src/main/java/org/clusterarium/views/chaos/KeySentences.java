@@ -15,6 +15,9 @@ import org.clusterarium.views.words.NodeNames;
 
 /** Describes what happens to the key that the user follows, as long as no later event has occurred. */
 final class KeySentences {
+    /** A loss is news for this long. Later it would read as the result of the user's next action. */
+    private static final long LOSS_MICROS = 120_000_000;
+
     private final Messages texts;
 
     /** @param texts of the bundle {@code Chaos} */
@@ -29,7 +32,8 @@ final class KeySentences {
             NodeNames names = NodeNames.of(shown);
             KeyJourney journey = KeyJourney.of(trail, shown.topology().has(Capability.SLOTS));
             Optional<KeyTrail.Loss> loss = trail.loss()
-                    .filter(known -> known.timeMicros() > Math.max(trail.lastFaultMicros(), journey.startMicros()));
+                    .filter(known -> known.timeMicros() > Math.max(trail.lastFaultMicros(), journey.startMicros()))
+                    .filter(known -> nowMicros - known.timeMicros() <= LOSS_MICROS);
             if (loss.isPresent()) {
                 return Optional.of(lost(trail, loss.get(), shown, names));
             }

@@ -75,6 +75,17 @@ final class ForecastView extends VBox {
                     }
                 }));
         subscriptions.add(viewModel.answers().subscribe(this::showAnswers));
+        subscriptions.add(viewModel.progress().subscribe(this::revealComparison));
+    }
+
+    /** Scrolls to the list when a comparison has ended. Only then is the newest answer not the one in full. */
+    private void revealComparison(Optional<Progress> before, Optional<Progress> now) {
+        List<Answer> all = viewModel.answers().get();
+        boolean hasEnded = now.isEmpty()
+                && before.filter(last -> last.questionsLeft() == 0).isPresent();
+        if (hasEnded && all.size() > 1 && !viewModel.shown().get().equals(Optional.of(all.getLast()))) {
+            SteadyScroll.toTop(answers);
+        }
     }
 
     /** Scrolls to the answer, if there is one. */

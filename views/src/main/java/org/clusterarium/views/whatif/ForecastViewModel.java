@@ -85,7 +85,8 @@ public final class ForecastViewModel {
     /** How far the simulation is. */
     public record Progress(int done, int wanted, int questionsLeft) {}
 
-    private record QueuedQuestion(WhatIfQuestion question, int runs) {}
+    /** @param isShown whether its answer is displayed in full. Of a comparison, only the first one is; the others go into the list */
+    private record QueuedQuestion(WhatIfQuestion question, int runs, boolean isShown) {}
 
     /**
      * A question and its forecast so far.
@@ -243,7 +244,7 @@ public final class ForecastViewModel {
     /** Starts the forecast for the selected failure. */
     public void ask() {
         cancel();
-        question().ifPresent(asked -> queue.add(new QueuedQuestion(asked, RUNS)));
+        question().ifPresent(asked -> enqueue(asked, RUNS));
         runNextQuestion();
     }
 
@@ -270,7 +271,7 @@ public final class ForecastViewModel {
                     queueForComparison(asked.losing(alone));
                 }
             }
-            queue.add(new QueuedQuestion(asked.restarting(maintenance(asked)), RUNS_OF_RESTARTS));
+            enqueue(asked.restarting(maintenance(asked)), RUNS_OF_RESTARTS);
         });
         runNextQuestion();
     }
@@ -283,7 +284,11 @@ public final class ForecastViewModel {
     }
 
     private void queueForComparison(WhatIfQuestion question) {
-        queue.add(new QueuedQuestion(question, RUNS_TO_COMPARE));
+        enqueue(question, RUNS_TO_COMPARE);
+    }
+
+    private void enqueue(WhatIfQuestion question, int runs) {
+        queue.add(new QueuedQuestion(question, runs, queue.isEmpty()));
     }
 
     private long halfTimeout(WhatIfQuestion question) {
@@ -316,7 +321,7 @@ public final class ForecastViewModel {
                 .whenComplete((forecast, failure) -> windowThread.execute(() -> {
                     if (request == latestRequest) {
                         if (failure == null) {
-                            keep(answer(asked.question(), forecast));
+                            keep(answer(asked.question(), forecast), asked.isShown());
                         } else {
                             setFailure(Optional.of(Failures.message(failure)));
                         }
@@ -327,11 +332,15 @@ public final class ForecastViewModel {
 
     private void showPartial(QueuedQuestion asked, Forecast partialForecast) {
         progress.set(Optional.of(new Progress(partialForecast.runs().size(), partialForecast.wanted(), queue.size())));
-        shown.set(Optional.of(answer(asked.question(), partialForecast)));
+        if (asked.isShown()) {
+            show(answer(asked.question(), partialForecast));
+        }
     }
 
-    private void keep(Answer answer) {
-        shown.set(Optional.of(answer));
+    private void keep(Answer answer, boolean isShown) {
+        if (isShown) {
+            show(answer);
+        }
         List<Answer> all = new ArrayList<>(answers.get());
         all.removeIf(before -> before.title().equals(answer.title()));
         all.add(answer);

@@ -153,14 +153,15 @@ public final class InvestigationWords {
         if (list.clients().isEmpty()) {
             return new Summary(texts.get("clients.none"), "");
         }
+        String variant = list.isEstimated() ? ".estimated" : "";
         String detail = texts.get(
-                "clients.detail",
+                "clients.detail" + variant,
                 quantities.count(list.clients().size()),
                 quantities.count(list.addresses()),
                 quantities.count(list.rate()));
         return list.flood()
                 .map(flood -> new Summary(
-                        texts.get("clients.flood", flood.who(), flood.percent()),
+                        texts.get("clients.flood" + variant, flood.who(), flood.percent()),
                         texts.get(
                                 "clients.flood.detail",
                                 quantities.count(flood.perSecond()),

@@ -215,6 +215,10 @@ class ForecastViewModelTest {
         assertThat(port.asked.get(2).variant().moreReplicas()).isEqualTo(1);
         assertThat(port.wanted).containsOnly(ForecastViewModel.RUNS_TO_COMPARE, ForecastViewModel.RUNS_OF_RESTARTS);
         assertThat(port.asked.getLast().isRestart()).isTrue();
+        assertThat(forecast.shown().get())
+                .as("the failure that was chosen")
+                .map(Answer::title)
+                .contains("host02");
     }
 
     @Test

@@ -81,18 +81,23 @@ public final class RebalanceCommand extends OperationCommand.Throttled {
         weights.forEach((node, weight) -> byId.put(cluster.node(node), weight));
         Plan plan = RebalancePlanner.plan(
                 cluster.picture(), new RebalanceRequest(measure, byId, threshold, useEmptyMasters));
-        return cluster.with(plan, plan.isEmpty() ? emptyMasterNotes(cluster.topology()) : List.of());
+        return cluster.with(plan, emptyMasterNotes(cluster.topology(), plan));
     }
 
-    /** Returns a note for an empty plan that points out masters without slots, which the user may have expected to get some. */
-    private List<String> emptyMasterNotes(ClusterTopology now) {
+    /** Returns a note that points out masters which stay without slots. The user may have expected them to get some. */
+    private List<String> emptyMasterNotes(ClusterTopology now, Plan plan) {
         List<String> empty = now.masters().stream()
                 .filter(master -> master.isUsable() && master.slots().isEmpty())
+                .filter(master ->
+                        plan.moves().stream().noneMatch(move -> move.target().equals(master.id())))
                 .map(ClusterNode::name)
                 .toList();
         return empty.isEmpty() || useEmptyMasters
                 ? List.of()
-                : List.of("The masters with slots are balanced. " + String.join(", ", empty)
+                : List.of((plan.isEmpty()
+                                ? "The masters with slots are balanced. "
+                                : "Only masters with slots take part. ")
+                        + String.join(", ", empty)
                         + (empty.size() == 1
                                 ? " has none; --use-empty-masters gives it its share"
                                 : " have none; --use-empty-masters gives them their share"));

@@ -201,6 +201,9 @@ class FollowedKeyTest {
 
         assertThat(watch(25)).last().asString().startsWith("SET cart 3 is lost. A acknowledged it, but A");
         assertThat(tags().values()).containsExactly("lost: cart = 3");
+
+        lab.runFor(120 * SECOND);
+        assertThat(watch(1)).as("old news").noneMatch(sentence -> sentence.contains("is lost"));
     }
 
     @Test
