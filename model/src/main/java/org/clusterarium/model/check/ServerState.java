@@ -218,6 +218,11 @@ public record ServerState(
         return now;
     }
 
+    /** Whether a failed write to its disk makes the server refuse writes, or would if it were a master. */
+    public boolean isStoppedByDisk() {
+        return !Collections.disjoint(obstacles(), Set.of(WriteObstacle.MISCONF, WriteObstacle.APPEND_ONLY_FILE));
+    }
+
     /** Product and version number, such as {@code redis 7.0.15}. */
     public String version() {
         return info.map(NodeInfo::version).orElse("");

@@ -62,7 +62,8 @@ public record Figures(
                 .toArray();
         return new Figures(
                 answering.size(),
-                now.nodes().size(),
+                // a server that was dead before the first poll is known only to the Sentinels
+                Math.max(now.nodes().size(), now.sentinels().servers().size()),
                 areAllLimitsKnown ? OptionalLong.of(free) : OptionalLong.empty(),
                 areAllLimitsKnown ? OptionalLong.of(limit) : OptionalLong.empty(),
                 rates.length == 0

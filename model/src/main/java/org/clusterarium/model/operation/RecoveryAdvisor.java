@@ -229,6 +229,7 @@ public final class RecoveryAdvisor {
         if (!isYetToCome(step)
                 && (step.step() instanceof PlanStep.RestoreData || step.step() instanceof PlanStep.ImportKeys)) {
             draft.left.add(Reason.of(PlanObstacle.KEYS_IN_PART));
+            draft.stranded.add(step.step());
         }
         if (wasBegun && step.step() instanceof PlanStep.MoveKeys move) {
             draft.left.add(Reason.of(PlanObstacle.KEYS_LEFT, move.slots(), move.source()));

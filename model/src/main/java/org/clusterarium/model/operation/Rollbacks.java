@@ -51,7 +51,10 @@ public final class Rollbacks {
             throw Recovery.rollBackRefused(Reason.of(PlanObstacle.HEIR_MISSING, silent.get()));
         }
         if (back.isEmpty() && !recovery.irreversible().isEmpty()) {
-            throw new RefusedException(PlanObstacle.UNDO_IMPOSSIBLE);
+            Reason impossible = Reason.of(PlanObstacle.UNDO_IMPOSSIBLE);
+            Reason inPart = Reason.of(PlanObstacle.KEYS_IN_PART);
+            String consequence = recovery.left().contains(inPart) ? ". As it stands, " + inPart.text() : "";
+            throw new RefusedException(impossible.text() + consequence, impossible);
         }
         return back;
     }

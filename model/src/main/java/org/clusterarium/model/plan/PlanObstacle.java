@@ -477,7 +477,7 @@ public enum PlanObstacle {
     RESTORE_LACKS_KEYS(
             "only {1} of the {2} keys of {0} are in the cluster. Another client may have deleted some, or a server evicts keys"),
     KEY_EXISTS(
-            "BUSYKEY: the cluster already has the key {0} with another value, {1}. The import stops here unless you allow it to overwrite keys"),
+            "BUSYKEY: the cluster already has the key {0} with another value or expiry, {1}. The import stops here unless you allow it to overwrite keys"),
     LAST_USED("last used {0} s ago there and {1} s ago in the source"),
     NEWER_UNKNOWN("and the servers do not say which value is newer"),
     SOURCE_WITHHOLDS("the source does not send its keys: {0}");

@@ -25,6 +25,8 @@ public enum Harm {
             case Risk.WritesStop stop -> Optional.of(STOP_WRITES);
             case Risk.SuccessorRefuses successor
             when successor.refusesWrites() && hasUsableMaster(successor.replica(), before) -> Optional.of(STOP_WRITES);
+            case Risk.SuccessorCannotSave(var replica)
+            when hasUsableMaster(replica, before) -> Optional.of(STOP_WRITES);
             case Risk.KeysMissing _ -> Optional.of(LOSE_WRITES);
             case Risk.Setting set when isOfMemory(set.effect()) -> Optional.of(EVICT);
             case Risk.Setting set when set.level() == Risk.Level.HIGH -> Optional.of(STOP_WRITES);

@@ -359,6 +359,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record SuccessorRefuses(NodeId replica, boolean refusesWrites) implements Risk {}
 
+    /** The new master has failed to write its data to disk, and will answer writes with MISCONF. */
+    @WireName("SuccessorCannotSave")
+    @Rated(Level.HIGH)
+    record SuccessorCannotSave(NodeId replica) implements Risk {}
+
     /**
      * The new master lacks users of the old one, or passwords of them.
      *

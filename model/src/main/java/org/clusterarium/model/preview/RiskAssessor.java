@@ -411,6 +411,9 @@ final class RiskAssessor {
         }
         own.aclRefusalBeyond(masterFacts)
                 .ifPresent(refusal -> risks.add(new Risk.SuccessorRefuses(successor, refusal == WriteObstacle.ACL)));
+        if (own.isStoppedByDisk()) {
+            addOnce(new Risk.SuccessorCannotSave(successor));
+        }
         List<String> refused = masterFacts.logins().refusedAt(own.logins());
         if (!refused.isEmpty()) {
             risks.add(new Risk.SuccessorLacksUsers(successor, master, String.join(", ", refused)));

@@ -226,7 +226,7 @@ class MigrationWindowTest {
         press("accept-TARGET_NOT_EMPTY");
         for (String side : List.of("old", "new")) {
             press("start");
-            window.awaitText("migration-problem", side + " is not open in mode OPERATE");
+            window.awaitText("migration-problem", side + " was not open in mode OPERATE");
             assertThat(fresh.cli("KEYS", "*")).isEqualTo("leftover");
             switchMode(side, ConnectionMode.OPERATE);
         }
@@ -242,7 +242,7 @@ class MigrationWindowTest {
         press("start");
         awaitState("Ready to switch");
         switchMode("new", ConnectionMode.OBSERVE);
-        window.awaitText("migration-trouble", "new is not open in mode OPERATE");
+        window.awaitText("migration-trouble", "new was not open in mode OPERATE");
         switchMode("new", ConnectionMode.OPERATE);
         press("resume");
         press("start");

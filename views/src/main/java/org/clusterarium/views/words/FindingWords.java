@@ -155,7 +155,8 @@ public final class FindingWords {
     /** The grouping key: findings with equal keys are described in one sentence. */
     private static Object groupKey(Finding finding) {
         return switch (finding) {
-            case SlotFinding.SlotOpen(NodeId node, OpenSlot open) -> List.of(node, open.direction(), open.peer());
+            case SlotFinding.OfOpenSlot f ->
+                List.of(f.getClass(), f.node(), f.slot().direction(), f.slot().peer());
             case PlacementFinding.MasterWithoutReplica f -> f.getClass();
             case MembershipFinding.NodeFailed f -> f.getClass();
             case MembershipFinding.NotAsked f -> f.getClass();
@@ -167,9 +168,9 @@ public final class FindingWords {
     private String many(List<Finding> alike) {
         Finding first = alike.get(0);
         Object[] arguments = arguments(first);
-        if (first instanceof SlotFinding.SlotOpen) {
+        if (first instanceof SlotFinding.OfOpenSlot) {
             arguments[1] = slots(SlotSet.ofSlots(alike.stream()
-                    .map(finding -> ((SlotFinding.SlotOpen) finding).slot().slot())
+                    .map(finding -> ((SlotFinding.OfOpenSlot) finding).slot().slot())
                     .toList()));
         } else {
             arguments[0] = nodes(FindingSubjects.nodes(alike));

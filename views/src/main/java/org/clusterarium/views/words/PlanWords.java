@@ -239,6 +239,7 @@ public final class PlanWords {
             case Risk.MovedKeysGivenUp(var target, var slots) -> of(target, slots);
             case Risk.SentinelLacksPassword(var master, var name) -> of(master, name);
             case Risk.SentinelRightsUnknown(var server) -> of(server);
+            case Risk.SuccessorCannotSave(var replica) -> of(replica);
             case Risk.SentinelKeepsMaster(var sentinel, var master) -> of(nameAt(sentinel), master);
             case Risk.MasterLeftBehind(var old, var master, var oldKeys, var keys) -> of(old, master, oldKeys, keys);
             case Risk.SentinelsStartAnew(var master, var name) -> of(master, name);

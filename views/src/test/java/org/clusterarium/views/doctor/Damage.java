@@ -3,6 +3,7 @@ package org.clusterarium.views.doctor;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -83,8 +84,13 @@ final class Damage {
     }
 
     static ClusterSurvey manyOpenSlots(NodeId where) {
+        return manyOpenSlots(where, slot -> SampleDeployment.HOST02_6381);
+    }
+
+    /** Slots with different targets are not described in one sentence. */
+    static ClusterSurvey manyOpenSlots(NodeId where, IntFunction<NodeId> targetOfSlot) {
         List<OpenSlot> open = IntStream.range(0, 500)
-                .mapToObj(slot -> new OpenSlot(slot, OpenSlot.Direction.MIGRATING, SampleDeployment.HOST02_6381))
+                .mapToObj(slot -> new OpenSlot(slot, OpenSlot.Direction.MIGRATING, targetOfSlot.apply(slot)))
                 .toList();
         return SampleOperations.survey(
                 start(),

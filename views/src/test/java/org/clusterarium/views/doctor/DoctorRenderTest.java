@@ -15,6 +15,7 @@ import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 import javafx.stage.Stage;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
@@ -42,7 +43,9 @@ class DoctorRenderTest {
         MomentViewModel moment = new MomentViewModel();
         moment.deployment()
                 .set(Optional.of(new SampleDeployment(SampleDeployment.START)
-                        .offering(new SampleOperations().showing(Damage.manyOpenSlots(SampleDeployment.HOST03_6382)))));
+                        .offering(new SampleOperations()
+                                .showing(Damage.manyOpenSlots(
+                                        SampleDeployment.HOST03_6382, slot -> new NodeId("%040x".formatted(slot)))))));
         Messages texts = Messages.of(DoctorView.class, "Doctor", Locale.ENGLISH);
         HealthViewModel health = new HealthViewModel(
                 moment, new ReplyLatencies(moment), Optional::empty, Optional::empty, Runnable::run);

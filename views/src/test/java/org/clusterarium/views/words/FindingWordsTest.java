@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
@@ -32,6 +33,7 @@ import org.clusterarium.model.serverlog.LogIncident;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
 import org.clusterarium.model.text.WireNames;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -134,6 +136,22 @@ class FindingWordsTest {
         Finding finding = new ConfigurationFinding.NothingSaved(List.copyOf(names.keySet()));
         assertThat(new FindingWords(Locale.ENGLISH, id -> Objects.requireNonNull(names.get(id)), 3).what(finding))
                 .endsWith("7001, 7002, 7003");
+    }
+
+    @Test
+    void theOpenSlotsOfAReplicaAreListedOnce() {
+        List<Finding> findings = IntStream.rangeClosed(7, 9)
+                .mapToObj(slot -> new ClusterNode.OpenSlot(
+                        slot, ClusterNode.OpenSlot.Direction.MIGRATING, SampleDeployment.HOST02_6381))
+                .<Finding>map(open -> new SlotFinding.SlotOpenOnReplica(SampleDeployment.HOST01_6381, open))
+                .toList();
+
+        assertThat(new FindingWords(Locale.ENGLISH, id -> "A2", 3)
+                        .describeGrouped(findings)
+                        .values())
+                .singleElement()
+                .asString()
+                .matches("Replica A2 still has .*7.9.* marked as migrating to A2");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.SystemCommands;
 import org.clusterarium.app.engine.migration.MigrationService;
 import org.clusterarium.app.engine.migration.Side;
 import org.clusterarium.app.launch.Console;
@@ -68,6 +69,9 @@ final class MigrateJob {
         preview.switchRisk()
                 .filter(risk -> switches && !accepted.contains(risk.kind().acceptedAs()))
                 .ifPresent(obstacles::add);
+        SystemCommands.missingScript(command.redirect)
+                .filter(any -> switches)
+                .ifPresent(file -> obstacles.add(Notice.of(Kind.REDIRECT_MISSING, file)));
         printLines(words.preview(preview, command.rate));
         Stream.concat(preview.notices().stream(), preview.switchRisk().stream())
                 .filter(notice -> !obstacles.contains(notice))

@@ -308,9 +308,14 @@ final class OperationReport implements OperationListener {
                 && state.operation().plan().moves().stream().anyMatch(move -> state.hasRestarted(move.source()))) {
             return "To continue, run clusterarium cluster resume HOST:PORT.";
         }
-        return state.hasChangedNothing()
-                ? "Nothing was changed."
-                : "To continue, run clusterarium cluster resume HOST:PORT; to undo, add --roll-back.";
+        if (state.hasChangedNothing()) {
+            return "Nothing was changed.";
+        }
+        PlanKind kind = state.operation().plan().kind();
+        return "To continue, run clusterarium cluster resume HOST:PORT; "
+                + (kind == PlanKind.IMPORT || kind == PlanKind.RESTORE
+                        ? "to end it as it stands, add --leave."
+                        : "to undo, add --roll-back.");
     }
 
     private List<String> texts(List<Reason> reasons) {

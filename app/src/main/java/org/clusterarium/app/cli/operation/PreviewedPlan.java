@@ -143,6 +143,13 @@ public record PreviewedPlan(
                         successor.replica(),
                         "writes",
                         "its ACL lets no user write");
+            case Risk.SuccessorCannotSave(var replica) ->
+                refused(
+                        "--stop-writes",
+                        PlanObstacle.REFUSES,
+                        replica,
+                        "writes",
+                        "it could not write its data to disk");
             case Risk.KeysMissing lack ->
                 refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
             case Risk.Memory(var successor, var used, var maxBytes, var guess) ->

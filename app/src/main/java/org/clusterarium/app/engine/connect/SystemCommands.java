@@ -3,15 +3,25 @@ package org.clusterarium.app.engine.connect;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.clusterarium.model.text.OperatingSystem;
 
 /** Starts programs of the system. Texts of servers only reach them as arguments, variables or input, never as part of a script. */
 public final class SystemCommands {
     private static final int TIMEOUT_SECONDS = 30;
     private static final OperatingSystem SYSTEM = OperatingSystem.of(System.getProperties());
+    /** A path that no shell expands. Windows would add a missing suffix by itself. */
+    private static final Pattern SCRIPT = Pattern.compile(
+            SYSTEM == OperatingSystem.WINDOWS
+                    ? "\\s*((?:[A-Za-z]:)?[\\w.\\\\-]*\\\\[\\w.-]+\\.\\w+)(?:\\s|$)"
+                    : "\\s*([\\w./-]*/[\\w.-]+)(?:\\s|$)");
     /** The toast appears under the name of PowerShell, because Windows only shows those of registered programs. */
     private static final String TOAST = String.join(
             ";",
@@ -57,6 +67,14 @@ public final class SystemCommands {
                 SYSTEM == OperatingSystem.WINDOWS ? List.of("cmd", "/c", line) : List.of("/bin/sh", "-c", line),
                 variables,
                 input);
+    }
+
+    /** The first word of a command line, if it is the path of a file that does not exist. Other mistakes show only when the shell runs the line. */
+    public static Optional<String> missingScript(String line) {
+        Matcher script = SCRIPT.matcher(line);
+        return script.lookingAt() && Files.notExists(Path.of(script.group(1)))
+                ? Optional.of(script.group(1))
+                : Optional.empty();
     }
 
     private static void run(List<String> command, Map<String, String> variables, String input)

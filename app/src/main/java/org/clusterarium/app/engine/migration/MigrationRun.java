@@ -120,6 +120,12 @@ public final class MigrationRun implements Migration {
                     switchIfDue(Objects.requireNonNull(direction));
                     followMaster();
                     from.retryOpen();
+                    // a server that returns after the switch is made read-only later
+                    progress.renew(
+                            Kind.STILL_READ_ONLY,
+                            Stream.of(to, from)
+                                    .flatMap(side -> side.stillClosed().stream())
+                                    .toList());
                     if (from.hasOutdatedFiles()) {
                         from.updateFiles().forEach(progress::note);
                     }
@@ -462,6 +468,10 @@ public final class MigrationRun implements Migration {
 
     @Override
     public CompletionStage<Void> switchOver(String redirect, boolean areWritesStopped) {
+        Optional<String> missing = SystemCommands.missingScript(redirect);
+        if (missing.isPresent()) {
+            return CompletableFuture.failedStage(new MigrationException(Kind.REDIRECT_MISSING, missing.get()));
+        }
         SwitchRequest wanted = Objects.requireNonNull(pendingSwitch.updateAndGet(
                 open -> open == null ? new SwitchRequest(redirect, areWritesStopped) : open));
         return wanted.done.applyToEither(

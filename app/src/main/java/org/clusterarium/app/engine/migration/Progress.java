@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.Notice;
@@ -54,6 +55,15 @@ final class Progress {
     /** Removes the notes that no longer hold. */
     void withdraw(Set<Notice.Kind> kinds) {
         notes.removeIf(note -> kinds.contains(note.kind()));
+    }
+
+    /** Replaces the notes of a kind if they are out of date. Does nothing if there are none. */
+    void renew(Notice.Kind kind, List<Notice> present) {
+        Set<Notice> noted = notes.stream().filter(note -> note.kind() == kind).collect(Collectors.toSet());
+        if (!noted.isEmpty() && !noted.equals(Set.copyOf(present))) {
+            withdraw(Set.of(kind));
+            present.forEach(this::note);
+        }
     }
 
     List<Notice> notes() {

@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.session;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -21,6 +22,7 @@ import org.clusterarium.app.engine.connect.RecentCommands;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.poll.SessionWork;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.app.engine.monitor.survey.NodeQueries;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
 import org.clusterarium.app.engine.monitor.survey.Survey.MappedSurvey;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
@@ -29,6 +31,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.text.ShellText;
@@ -75,9 +78,9 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
         gateway.trustOnly(settings.known());
         gateway.timeout(GatewayLimits.REMOTE.commandTimeout());
         try {
+            List<NodeAddress> seeds = request.seeds().isEmpty() ? seedsOrOthers(gateway, settings) : settings.seeds();
             Session.SentinelLookup sentinels =
-                    new Session.SentinelLookup(gateway, environment.sentinelSecret(request), settings.seeds());
-            List<NodeAddress> seeds = settings.seeds();
+                    new Session.SentinelLookup(gateway, environment.sentinelSecret(request), seeds);
             MappedSurvey survey =
                     MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap(), sentinels.known());
             List<Trouble> atFirst = troubles.now();
@@ -113,6 +116,34 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             gateway.close();
             throw e;
         }
+    }
+
+    /** The seeds of a saved connection. If none can be reached, the nodes of its last use that can: the server that the user once typed may have failed. */
+    private List<NodeAddress> seedsOrOthers(ServerGateway gateway, ConnectionSettings settings) {
+        if (settings.lastKnown().isEmpty()
+                || !reachable(gateway, settings.seeds()).isEmpty()) {
+            return settings.seeds();
+        }
+        List<NodeAddress> others = reachable(
+                gateway,
+                settings.lastKnown().stream()
+                        .filter(node -> !settings.seeds().contains(node))
+                        .toList());
+        if (others.isEmpty()) {
+            return settings.seeds();
+        }
+        warnings.accept(settings.seeds().getFirst().hostAndPort() + " cannot be reached, so the other nodes of "
+                + settings.name() + " are asked");
+        return others;
+    }
+
+    private static List<NodeAddress> reachable(ServerGateway gateway, List<NodeAddress> servers) {
+        Map<NodeAddress, NodeReply> replies =
+                NodeQueries.each(servers, server -> gateway.forPolling().send(server, NodeCommand.of("PING")));
+        return servers.stream()
+                .filter(server -> replies.getOrDefault(server, NodeReply.Unreachable.CLOSED)
+                        .answered())
+                .toList();
     }
 
     /** The addresses that should answer: the seeds, and those to which the nodes redirect clients. A PING to the latter shows whether a server is there. */

@@ -173,6 +173,23 @@ class ClusterCommandTest {
     }
 
     @Test
+    void aSavedConnectionUsesItsOtherNodesIfTheTypedOneIsDown() throws IOException {
+        try (RedisProcess server = RedisProcess.start()) {
+            NodeAddress dead = NodeAddress.of("127.0.0.1", FreePorts.next(1));
+            save(ConnectionSettings.to("shop", List.of(dead)).withLastKnown(List.of(dead, server.address())));
+
+            assertThat(execute("cluster", "call", "--connection", "shop", "PING"))
+                    .as(err.toString())
+                    .isZero();
+            assertThat(out.toString()).contains(server.address().hostAndPort() + ": PONG");
+            assertThat(err.toString()).contains(dead.hostAndPort() + " cannot be reached");
+            assertThat(execute("cluster", "info", "--connection", "shop", dead.hostAndPort()))
+                    .as("an address on the command line is meant as it is")
+                    .isEqualTo(1);
+        }
+    }
+
+    @Test
     void productionNeedsItsNameAlsoWhereAnAddressLeadsThere() throws IOException {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             saveProduction("shop", cluster.server(0).address());
@@ -221,11 +238,12 @@ class ClusterCommandTest {
     }
 
     private void saveProduction(String name, NodeAddress... seeds) throws IOException {
+        save(ConnectionSettings.to(name, List.of(seeds)).withLabel(ConnectionLabel.PROD));
+    }
+
+    private void save(ConnectionSettings connection) throws IOException {
         new SettingsFile(folder.resolve("settings.json"))
-                .save(new Settings(
-                        Settings.DEFAULT.window(),
-                        Settings.DEFAULT.lastDeployment(),
-                        List.of(ConnectionSettings.to(name, List.of(seeds)).withLabel(ConnectionLabel.PROD))));
+                .save(new Settings(Settings.DEFAULT.window(), Settings.DEFAULT.lastDeployment(), List.of(connection)));
     }
 
     @Test

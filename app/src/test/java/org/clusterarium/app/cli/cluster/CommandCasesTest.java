@@ -163,7 +163,7 @@ class CommandCasesTest {
             assertThat(commands.execute(take)).isEqualTo(1);
             assertThat(commands.out())
                     .containsPattern(
-                            "BUSYKEY: the cluster already has the key a with another value, last used \\d+ s ago there and \\d+ s ago");
+                            "BUSYKEY: the cluster already has the key a with another value or expiry, last used \\d+ s ago there and \\d+ s ago");
         }
     }
 }

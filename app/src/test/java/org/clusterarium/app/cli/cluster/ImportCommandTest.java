@@ -49,12 +49,49 @@ class ImportCommandTest {
                             source.address().hostAndPort(),
                             "--yes"))
                     .isEqualTo(1);
-            assertThat(commands.out()).contains("cluster resume --replace");
+            assertThat(commands.out())
+                    .contains("cluster resume --replace", "--leave")
+                    .doesNotContain("--roll-back");
+            assertThat(commands.execute("cluster", "resume", seed, "--roll-back"))
+                    .as("there is no way back, and the import stays open")
+                    .isEqualTo(1);
 
             assertThat(commands.execute("cluster", "resume", seed, "--replace"))
                     .as(commands.said())
                     .isZero();
             assertThat(cluster.send(1, "GET", "key").text()).contains("of the source");
+        }
+    }
+
+    @Test
+    void aKeyWithTheSameValueButAnotherExpiryStopsTheImport() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0);
+                RedisProcess source = RedisProcess.start()) {
+            String seed = cluster.server(0).address().hostAndPort();
+            cluster.send(0, "SET", "flag", "1");
+            source.send("SET", "flag", "1", "EX", "600");
+
+            assertThat(commands.execute(
+                            "cluster",
+                            "import",
+                            seed,
+                            "--from",
+                            source.address().hostAndPort(),
+                            "--yes"))
+                    .isEqualTo(1);
+            assertThat(commands.out()).contains("with another value or expiry");
+            assertThat(cluster.send(0, "TTL", "flag")).isEqualTo(new NodeReply.Int(-1));
+
+            cluster.send(0, "EXPIRE", "flag", "60");
+            assertThat(commands.execute("cluster", "resume", seed)).isEqualTo(1);
+
+            cluster.send(0, "EXPIRE", "flag", "900");
+            source.send("EXPIRE", "flag", "900");
+            assertThat(commands.execute("cluster", "resume", seed))
+                    .as(commands.said())
+                    .isZero();
+            assertThat(source.send("DBSIZE")).isEqualTo(new NodeReply.Int(0));
         }
     }
 

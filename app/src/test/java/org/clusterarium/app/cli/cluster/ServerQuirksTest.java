@@ -100,12 +100,12 @@ class ServerQuirksTest {
             try (RedisProcess replica = follow(master, "secret")) {
                 port = replica.address().port();
             }
-            awaitCheck(seed, "Replica 127.0.0.1:" + port + " is missing");
+            awaitCheck(seed, "Server 127.0.0.1:" + port + " is missing");
 
             try (RedisProcess stranger =
                     RedisProcess.startOn(port, "--loglevel", "verbose", "--requirepass", "other")) {
                 Await.until("it logs connections", () -> stranger.log().contains("Accepted"));
-                awaitCheck(seed, "Replica 127.0.0.1:" + port + " is missing");
+                awaitCheck(seed, "Server 127.0.0.1:" + port + " is missing");
                 assertThat(stranger.log()).containsOnlyOnce("Accepted");
             }
         }

@@ -172,6 +172,51 @@ class UnverifiedRolesTest {
                 () -> master.send("SET", "key", "value").isOk());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailoverNeedsConsentIfTheDiskOfTheReplicaWouldStopWrites(boolean stopsWrites) throws IOException {
+        TestDeployment pair = keep(TestDeployment.replicated(TestServer.REDIS_6_2, 1));
+        RedisProcess replica = pair.server(1);
+        replica.ask("CONFIG", "SET", "save", "3600 1");
+        replica.ask("CONFIG", "SET", "stop-writes-on-bgsave-error", stopsWrites ? "yes" : "no");
+        Files.deleteIfExists(replica.folder().resolve("dump.rdb"));
+        Files.createDirectory(replica.folder().resolve("dump.rdb"));
+        replica.ask("BGSAVE");
+        Await.until("the snapshot has failed", () -> replica.ask("INFO").contains("rdb_last_bgsave_status:err"));
+
+        int exit = commands.execute("cluster", "failover", name(pair.server(0)), name(replica), "--yes");
+
+        assertThat(exit).as(commands.said()).isEqualTo(stopsWrites ? 1 : 0);
+        assertThat(commands.said().contains("could not write its data to disk")).isEqualTo(stopsWrites);
+        assertThat(pair.server(stopsWrites ? 0 : 1).ask("SET", "key", "value")).isEqualTo("OK");
+    }
+
+    @Test
+    void aMoveWithYesWarnsOfUsersThatAnEmptyMasterLacks() {
+        TestDeployment cluster = keep(TestDeployment.cluster(1, 0));
+        RedisProcess empty = keep(RedisProcess.start("--cluster-enabled", "yes"));
+        String seed = name(cluster.server(0));
+        cluster.server(0).ask("ACL", "SETUSER", "app", "on", ">of-the-app", "~*", "+@all");
+        assertThat(commands.execute("cluster", "add-node", name(empty), seed, "--yes"))
+                .isZero();
+
+        commands.execute("cluster", "reshard", seed, "--to", name(empty), "--slots", "5", "--yes");
+
+        assertThat(commands.said()).containsPattern("clients may be locked out.*: app");
+    }
+
+    @Test
+    void aCheckStillFindsTheOtherReplicaOfADeadMaster() {
+        TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
+        commands.execute("cluster", "check", name(group.server(0)));
+        group.server(0).kill();
+        group.server(1).ask("REPLICAOF", "NO", "ONE");
+
+        commands.execute("cluster", "check", name(group.server(1)));
+
+        assertThat(commands.said()).contains(name(group.server(2)));
+    }
+
     @Test
     void aRepairWithNothingToDoNamesAReplicaWithoutALink() {
         TestDeployment cluster = keep(TestDeployment.cluster(1, 1));

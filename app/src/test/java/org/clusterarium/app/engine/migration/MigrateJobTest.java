@@ -247,6 +247,12 @@ class MigrateJobTest {
             refused(
                     source,
                     target,
+                    "--yes --switch --redirect ./no-such.sh",
+                    "./no-such.sh of your command does not exist");
+            source.run("SET open 0");
+            refused(
+                    source,
+                    target,
                     "--yes --switch --redirect false",
                     "your command failed",
                     "Applications must use " + target.address());

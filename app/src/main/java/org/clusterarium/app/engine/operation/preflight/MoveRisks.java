@@ -24,6 +24,7 @@ import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
 import org.clusterarium.app.engine.operation.step.StepContext;
 import org.clusterarium.model.check.UserLogins;
+import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
@@ -129,15 +130,14 @@ public final class MoveRisks {
      * @param isPaced whether the user has limited the pace, which atomic migration ignores
      */
     public static List<Risk> withoutScan(OperationContext context, Plan plan, ClusterTopology now, boolean isPaced) {
+        List<Risk> risks = lockOuts(context.gateway(), plan, now);
         if (plan.moves().stream()
-                .noneMatch(move -> isPaced || now.node(move.target()).isEmpty())) {
-            return List.of();
+                .anyMatch(move -> isPaced || now.node(move.target()).isEmpty())) {
+            ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now);
+            byServers(plan, capabilities).filter(any -> isPaced).ifPresent(risks::add);
+            oneWayToNewcomers(plan, capabilities, now).forEach(risks::add);
         }
-        ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now);
-        return Stream.concat(
-                        byServers(plan, capabilities).filter(any -> isPaced).stream(),
-                        oneWayToNewcomers(plan, capabilities, now))
-                .toList();
+        return risks;
     }
 
     /** The preview knows the versions of members only. */
@@ -166,7 +166,7 @@ public final class MoveRisks {
                 .forEach(risks::add);
         oneWayToNewcomers(plan, capabilities, now).forEach(risks::add);
         replicaWaitRisk(now).ifPresent(risks::add);
-        addLockOutRisks(now);
+        risks.addAll(lockOuts(context.gateway(), plan, now));
         boolean areLoginsKnown = new LoginGuard(context.gateway(), plan, now).examineNewReplicas(risks);
         Rights.slowerMoveRisk(context).ifPresent(risks::add);
         Map<NodeId, SlotSet> migrated =
@@ -199,21 +199,23 @@ public final class MoveRisks {
     }
 
     /** Finds users that a master would refuse when it gets its first slots. Findings compare only masters that own slots. */
-    private void addLockOutRisks(ClusterTopology now) {
+    private static List<Risk> lockOuts(ClusterGateway gateway, Plan plan, ClusterTopology now) {
+        List<Risk> found = new ArrayList<>();
         plan.moves().stream()
                 .filter(move -> now.slotsOf(move.target()).isEmpty())
                 .collect(Collectors.toMap(SlotMove::target, SlotMove::source, (first, later) -> first, TreeMap::new))
                 .forEach((target, source) -> {
-                    List<String> users = logins(source).refusedAt(logins(target));
+                    List<String> users = logins(gateway, plan, source).refusedAt(logins(gateway, plan, target));
                     if (!users.isEmpty()) {
-                        risks.add(new Risk.TargetLacksUsers(target, source, String.join(", ", users)));
+                        found.add(new Risk.TargetLacksUsers(target, source, String.join(", ", users)));
                     }
                 });
+        return found;
     }
 
-    private UserLogins logins(NodeId node) {
+    private static UserLogins logins(ClusterGateway gateway, Plan plan, NodeId node) {
         return plan.node(node)
-                .map(planned -> new AclProbes(context.gateway(), planned.address()).logins())
+                .map(planned -> new AclProbes(gateway, planned.address()).logins())
                 .orElse(UserLogins.UNKNOWN);
     }
 

@@ -3,8 +3,10 @@ package org.clusterarium.app.engine.operation.run;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
@@ -29,7 +31,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
     /**
      * The replicas that were seen earlier, and that no master lists now.
      *
-     * @param cutOff replicas that answer and still follow one of the servers found
+     * @param cutOff replicas that answer and still follow one of the servers found, or a silent one
      * @param silent {@code host:port} of those that do not answer, or were gone for too long to be given the password
      */
     public record AbsentReplicas(List<NodeAddress> cutOff, List<String> silent) {}
@@ -59,7 +61,17 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
             return absent;
         }
         if (!hasSentinels) {
-            known.companions(found).forEach(server -> probeReplica(server, found, absent));
+            Map<NodeAddress, NodeInfo> others = new LinkedHashMap<>();
+            known.companions(found).forEach(server -> probe(server, others, absent.silent()));
+            others.forEach((server, info) -> {
+                // the replica of a dead master can have its last writes
+                if (follows(info, found) || follows(info, absent.silent())) {
+                    absent.cutOff().add(server);
+                } else {
+                    // it is now a master, or follows another master
+                    known.forget(server.hostAndPort());
+                }
+            });
             absent.silent().removeAll(known.replaced(found, absent.silent()));
         }
         absent.cutOff().forEach(server -> found.add(server.hostAndPort()));
@@ -67,7 +79,8 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
         return absent;
     }
 
-    private void probeReplica(String server, Set<String> found, AbsentReplicas absent) {
+    /** Adds a server to those that have answered, or to the silent ones. */
+    private void probe(String server, Map<NodeAddress, NodeInfo> answers, List<String> silent) {
         int colon = server.lastIndexOf(':');
         NodeAddress address = new NodeAddress(
                 server.substring(0, colon).replaceAll("[\\[\\]]", ""),
@@ -78,24 +91,17 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
                 .isPresent();
         if (hasPassword && !known.wasJustSeen(server)) {
             // do not connect: another server may have this address by now, and would get the password
-            absent.silent().add(server);
+            silent.add(server);
             return;
         }
         NodeReply reply = watcher.ask(address, NodeCommand.of("INFO", "replication"));
         if (reply instanceof NodeReply.Unreachable) {
-            absent.silent().add(server);
-        } else if (reply.text()
-                .map(NodeInfo::parse)
-                .filter(info -> follows(info, found))
-                .isPresent()) {
-            absent.cutOff().add(address);
-        } else if (reply.text().isPresent()) {
-            // it is now a master, or follows another master
-            known.forget(server);
+            silent.add(server);
         }
+        reply.text().map(NodeInfo::parse).ifPresent(info -> answers.put(address, info));
     }
 
-    private boolean follows(NodeInfo server, Set<String> masters) {
+    private boolean follows(NodeInfo server, Collection<String> masters) {
         return !server.master()
                 && masters.contains(routes.reachable(server.masterAddress()).hostAndPort());
     }

@@ -67,7 +67,7 @@ final class ImportStep implements Step {
                         .database(context.addressOf(master.id()), step.into());
                 rights.atEach(context.replicasOf(master.id()), "info");
                 if (!replaces) {
-                    rights.at(master.id(), "dump", "exists");
+                    rights.at(master.id(), "dump", "exists", "pttl");
                 }
             }
         }
@@ -143,7 +143,7 @@ final class ImportStep implements Step {
     }
 
     /**
-     * Sends keys, and returns those that must be tried again. Keys that the cluster has with the same value are left out: an earlier import may have brought them.
+     * Sends keys, and returns those that must be tried again. Keys that the cluster has with the same value and expiry are left out: an earlier import may have brought them.
      *
      * @param isRepeated whether they may have arrived a moment ago
      */

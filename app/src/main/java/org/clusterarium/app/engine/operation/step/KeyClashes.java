@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * Which keys of an import the cluster has already, and whether they are the same there.
  *
  * @param missing keys that the cluster does not have
- * @param same keys that it has with the same value
+ * @param same keys that it has with the same value and expiry
  * @param trouble the reply of a server that could not be queried; if present, the lists are not valid
  */
 record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> trouble) {
@@ -32,11 +32,14 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
     private static final int COMPARED_TOGETHER = 50;
 
     /** OBJECT IDLETIME must come first, because DUMP counts as an access. */
-    private static final List<String> AGE_AND_VALUE = List.of("OBJECT IDLETIME", "DUMP");
+    private static final List<String> AGE_AND_VALUE = List.of("OBJECT IDLETIME", "DUMP", "PTTL");
+
+    /** MIGRATE sends the time that a key has left, and the two servers answer at different moments. So a copy expires at a slightly different time. */
+    private static final long EXPIRY_TOLERANCE_MILLIS = 5_000;
 
     /** Asks the source and the cluster about the keys of one import. */
     record Finder(StepIo io, PlanStep.ImportKeys step, Function<byte[], NodeAddress> ownerOf) {
-        /** Throws {@link RefusedException} if the cluster has one of the keys with another value. */
+        /** Throws {@link RefusedException} if the cluster has one of the keys with another value or expiry. */
         KeyClashes among(List<byte[]> keys) {
             KeyClashes found = new KeyClashes(new ArrayList<>(), new ArrayList<>(), Optional.empty());
             List<byte[]> keysAtBoth = new ArrayList<>();
@@ -65,16 +68,17 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
             List<List<NodeReply>> atOwners = askOwners(keys, AGE_AND_VALUE);
             List<NodeReply> atSource = io.await(asked);
             for (int i = 0; i < keys.size(); i++) {
-                NodeReply sourceValue = atSource.get(2 * i + 1);
-                NodeReply ownerValue = atOwners.get(i).get(1);
-                if (isTrouble(sourceValue) || isTrouble(ownerValue)) {
-                    return Optional.of(isTrouble(sourceValue) ? sourceValue : ownerValue);
-                } else if (ownerValue instanceof NodeReply.Nil) {
+                Copy source = Copy.of(atSource.subList(i * AGE_AND_VALUE.size(), atSource.size()));
+                Copy owner = Copy.of(atOwners.get(i));
+                Optional<NodeReply> trouble = source.trouble().or(owner::trouble);
+                if (trouble.isPresent()) {
+                    return trouble;
+                } else if (owner.isGone()) {
                     found.missing().add(keys.get(i));
-                } else if (DuplicateKeys.areSame(sourceValue, ownerValue)) {
+                } else if (source.isSameAs(owner)) {
                     found.same().add(keys.get(i));
-                } else if (!(sourceValue instanceof NodeReply.Nil)) {
-                    Reason ages = idleTimes(atOwners.get(i).getFirst(), atSource.get(2 * i));
+                } else if (!source.isGone()) {
+                    Reason ages = idleTimes(owner.idleSeconds(), source.idleSeconds());
                     throw new RefusedException(PlanObstacle.KEY_EXISTS, KeyName.of(keys.get(i)), ages);
                 }
             }
@@ -103,8 +107,31 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
                 .toList();
     }
 
-    private static boolean isTrouble(NodeReply reply) {
-        return !(reply instanceof NodeReply.Text) && !(reply instanceof NodeReply.Nil);
+    /** The replies of one server to {@link #AGE_AND_VALUE}. */
+    private record Copy(NodeReply idleSeconds, NodeReply value, NodeReply millisLeft) {
+        private static final NodeReply NO_KEY = new NodeReply.Int(-2);
+
+        static Copy of(List<NodeReply> replies) {
+            return new Copy(replies.get(0), replies.get(1), replies.get(2));
+        }
+
+        Optional<NodeReply> trouble() {
+            return value instanceof NodeReply.Text || value instanceof NodeReply.Nil
+                    ? Optional.of(millisLeft).filter(reply -> !(reply instanceof NodeReply.Int))
+                    : Optional.of(value);
+        }
+
+        boolean isGone() {
+            return value instanceof NodeReply.Nil || millisLeft.equals(NO_KEY);
+        }
+
+        /** A move gives the cluster's key the expiry of the source, so that must be the same too. */
+        boolean isSameAs(Copy other) {
+            return DuplicateKeys.areSame(value, other.value)
+                    && millisLeft instanceof NodeReply.Int(long own)
+                    && other.millisLeft instanceof NodeReply.Int(long theirs)
+                    && (own < 0 || theirs < 0 ? own == theirs : Math.abs(own - theirs) <= EXPIRY_TOLERANCE_MILLIS);
+        }
     }
 
     private static Reason idleTimes(NodeReply there, NodeReply atSource) {
