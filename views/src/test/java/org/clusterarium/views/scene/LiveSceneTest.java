@@ -38,6 +38,7 @@ import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Band;
 import org.clusterarium.views.scene.Figure.Hatch;
 import org.clusterarium.views.topology.TopologyViewModel;
@@ -342,6 +343,21 @@ class LiveSceneTest {
             }
         }
         assertThat(hidden).as("pings that passed a label").isPositive();
+    }
+
+    @Test
+    void theLabelOfAMessageGivesWayToAButtonOnItsLane() {
+        Layout layout = at(KILL - 1).layout();
+        Layout.Spot from = layout.spot(HOST01_6381).orElseThrow();
+        Layout.Spot to = layout.spot(HOST03_6381).orElseThrow();
+        Curve lane = Curve.bowed(from.x(), from.y(), to.x(), to.y(), 0);
+        Switch button = new Switch(
+                Switch.Kind.KILL, "host02", Box.around(lane.xAt(0.5), lane.yAt(0.5), 40, 30), Optional.empty());
+        PillTracks tracks = new PillTracks(layout, List.of(), List.of(button), new Box(0, 0, 2_000, 2_000));
+        Particle halfway = new Particle(
+                MessageKind.FAIL, HOST01_6381, HOST03_6381, 0, 0.5, 0, false, Optional.empty(), Optional.empty());
+
+        assertThat(tracks.place(halfway, lane, 100).overlap(button.box())).isZero();
     }
 
     @Test

@@ -147,6 +147,8 @@ class JoiningTest {
         assertThat(run("add-node", preview[1], preview[2], "--yes"))
                 .as(commands.said())
                 .isZero();
+        run("rebalance", preview[2], "--weight", members.getFirst().hostAndPort() + "=2", "--dry-run");
+        assertThat(commands.said()).contains("Moving", "has none; --use-empty-masters gives it its share");
         preview = new String[] {"rebalance", preview[2], "--use-empty-masters", "--dry-run"};
         run(preview);
         assertThat(commands.said()).contains("or their rights to write: shop");

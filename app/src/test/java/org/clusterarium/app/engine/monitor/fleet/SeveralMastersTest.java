@@ -11,6 +11,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Diagnosis;
+import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.StatusLog;
@@ -63,6 +64,15 @@ class SeveralMastersTest {
                 .containsExactly(HealthState.OUTAGE, HealthState.AT_RISK);
         assertThat(whole.masters().getLast().lastIncident().orElseThrow().refusalMicros())
                 .isEmpty();
+    }
+
+    @Test
+    void serversThatOnlyTheSentinelsKnowCountAsNodes() {
+        after(10);
+
+        Figures figures = Figures.of(lab.latest().withNodes(Map.of()), Optional.empty());
+
+        assertThat(List.of(figures.nodesUp(), figures.nodes())).containsExactly(0, 6);
     }
 
     @Test
