@@ -20,7 +20,17 @@ final class ClusterResets {
                 kept.add(remark);
             }
         }
-        return List.copyOf(kept);
+        return kept;
+    }
+
+    /** Drops the signs of failure that a server has logged from this line on, up to its next start. */
+    static void dropFrom(LogQuote down, LoggedServer server) {
+        for (LoggedServer.Run run : server.runs) {
+            int first = run.remarks.stream().map(Remark::quote).toList().indexOf(down);
+            if (first >= 0) {
+                run.remarks.subList(first, run.remarks.size()).removeIf(ClusterResets::isSignOfFailure);
+            }
+        }
     }
 
     private static boolean isSignOfFailure(Remark remark) {

@@ -22,7 +22,7 @@ final class IncidentFinder {
     private final List<Promotion> promotions;
     private final Failovers failovers;
     private final Obstacles obstacles;
-    private final List<ClusterOutages.Outage> outages;
+    private final List<Entry> removals;
     private final List<Draft> drafts = new ArrayList<>();
 
     private IncidentFinder(Entries entries) {
@@ -30,7 +30,7 @@ final class IncidentFinder {
         absences = AbsenceFinder.find(entries);
         promotions = Promotion.find(entries);
         obstacles = new Obstacles(entries);
-        outages = ClusterOutages.find(entries);
+        removals = Removals.probable(entries);
         failovers = new Failovers(entries, absences, obstacles);
     }
 
@@ -49,7 +49,7 @@ final class IncidentFinder {
                 losses.beforeTakeover(absence).ifPresent(drafts::add);
             }
         }
-        outages.forEach(outage -> drafts.add(explain(outage)));
+        ClusterOutages.find(entries).forEach(outage -> drafts.add(explain(outage)));
         drafts.addAll(obstacles.others(promotions));
         drafts.addAll(ServerTroubles.find(entries));
         addElections();
@@ -67,10 +67,8 @@ final class IncidentFinder {
         Draft draft = new Draft(Claim.of(result, absence.server, witness(absence)), absence.startMicros())
                 .because(absence, entries);
         obstacles.addTo(draft, absence);
-        draft.followsRemoval = outages.stream()
-                .anyMatch(outage -> outage.periods().getFirst().start().by() == absence.server
-                        && outage.startMicros() <= absence.startMicros()
-                        && looksLikeRemoval(outage));
+        draft.followsRemoval = removals.stream()
+                .anyMatch(down -> down.by() == absence.server && down.micros() <= absence.startMicros());
         if (absence.end != null && absence.end.is(RemarkKind.READY)) {
             // a log that begins later can lack a whole run of the server
             absence.processEndMicros().stream()
@@ -140,23 +138,8 @@ final class IncidentFinder {
                 .filter(absence -> !failovers.isReplaced(absence))
                 .forEach(absence -> obstacles.addTo(draft, absence));
         Stream.of(start, period.end()).filter(Objects::nonNull).forEach(draft.evidence::add);
-        draft.followsRemoval = looksLikeRemoval(outage);
+        draft.followsRemoval = removals.contains(start);
         return draft;
-    }
-
-    /**
-     * Whether one node alone calls the cluster down for good, and the logs of other nodes never miss it. Old servers do not log CLUSTER RESET. A node that
-     * is cut off would be marked as failed.
-     */
-    private boolean looksLikeRemoval(ClusterOutages.Outage outage) {
-        Entry start = outage.periods().getFirst().start();
-        return outage.periods().size() == 1
-                && !outage.lasting().isEmpty()
-                && ClusterOutages.isWithoutFailedNode(entries, start)
-                && entries.between(Long.MIN_VALUE, start.micros())
-                        .anyMatch(other -> other.by() != start.by() && other.is(RemarkKind.CLUSTER_STATE))
-                && absences.stream()
-                        .noneMatch(absence -> absence.report != null && absence.endMicros() >= start.micros());
     }
 
     /** Whether the node has learned of this failure just before it declared the cluster down. Only the failure of a master has that effect. */

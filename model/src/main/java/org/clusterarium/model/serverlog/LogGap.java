@@ -26,6 +26,9 @@ public sealed interface LogGap {
     /** This number of warnings have no known meaning, and may show more than the story tells. */
     record NotUnderstood(long count, LogQuote first) implements LogGap {}
 
+    /** This node alone called the cluster down in this line, and no other missed it. That and its shutdown count as a removal. */
+    record RemovalAssumed(String server, LogQuote line) implements LogGap {}
+
     /** Some lines have no year. They got the year of their file. */
     record YearAssumed() implements LogGap {}
 

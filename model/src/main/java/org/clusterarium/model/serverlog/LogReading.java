@@ -24,6 +24,9 @@ import org.clusterarium.model.trace.TraceEvent;
 
 /** Makes a recording of what the servers of a deployment wrote into their logs. What they did not write stays unknown. */
 public final class LogReading {
+    /** Logs often end with a promotion. The recording keeps its last state for this long, so that a replay can show the result. */
+    private static final long AFTER_PROMOTION_MICROS = 2 * Entries.SECOND;
+
     private final List<LoggedServer> servers;
 
     /** The first CLUSTER NODES reply among the files; empty if there is none. */
@@ -59,26 +62,46 @@ public final class LogReading {
         if (reading.servers.isEmpty()) {
             throw new IllegalArgumentException("No line was written by a Redis or Valkey server.");
         }
-        Recording recording = reading.recording(name);
         Entries entries = new Entries(reading.servers, reading.identities, reading.ahead);
+        List<LogGap> gaps = dropRemovedNodes(entries);
+        if (!gaps.isEmpty()) {
+            entries = new Entries(reading.servers, reading.identities, reading.ahead);
+        }
+        Recording recording = reading.recording(name);
         List<LogIncident> incidents = IncidentFinder.find(entries);
         GapFinder finder = new GapFinder(reading.directory, reading.servers);
-        List<LogGap> gaps = new ArrayList<>();
+        notUnderstood(entries).ifPresent(gaps::add);
+        gaps.addAll(finder.find(recording.snapshots().getLast(), reading.ahead));
+        if (files.stream().anyMatch(LogFile::hasGuessedYear)) {
+            gaps.add(new LogGap.YearAssumed());
+        }
+        return new LogReport(recording, finder.names(), incidents, gaps);
+    }
+
+    /** Takes the last lines of removed nodes out of their logs, and returns a note for each. They would count as failures that never end. */
+    private static List<LogGap> dropRemovedNodes(Entries entries) {
+        List<LogGap> notes = new ArrayList<>();
+        for (Entry down : Removals.probable(entries)) {
+            if (Removals.isConfirmed(entries, down)) {
+                ClusterResets.dropFrom(down.remark().quote(), Objects.requireNonNull(down.by().log));
+                notes.add(new LogGap.RemovalAssumed(
+                        down.by().name(), down.remark().quote()));
+            }
+        }
+        return notes;
+    }
+
+    private static Optional<LogGap> notUnderstood(Entries entries) {
         List<Entry> unknown = entries.all().stream()
                 .filter(entry -> entry.is(RemarkKind.NOT_UNDERSTOOD))
                 // skip the crash report, which has hundreds of lines
                 .filter(entry -> entries.of(entry.by(), entry.micros() - Entries.SECOND, entry.micros())
                         .noneMatch(one -> one.is(RemarkKind.CRASHED)))
                 .toList();
-        if (!unknown.isEmpty()) {
-            gaps.add(new LogGap.NotUnderstood(
-                    unknown.size(), unknown.getFirst().remark().quote()));
-        }
-        gaps.addAll(finder.find(recording.snapshots().getLast(), reading.ahead));
-        if (files.stream().anyMatch(LogFile::hasGuessedYear)) {
-            gaps.add(new LogGap.YearAssumed());
-        }
-        return new LogReport(recording, finder.names(), incidents, gaps);
+        return unknown.stream()
+                .findFirst()
+                .map(first ->
+                        new LogGap.NotUnderstood(unknown.size(), first.remark().quote()));
     }
 
     private Recording recording(String name) {
@@ -113,7 +136,11 @@ public final class LogReading {
             replay = new LogReplay(directory, owners, new SnapshotBuilder(Shape.CLUSTER));
             replay.run(from, statements, silences);
         }
-        return new Recording(name, from, to, replay.snapshots(), replay.events(), List.of());
+        long end = replay.events().stream()
+                .filter(TraceEvent.Promoted.class::isInstance)
+                .mapToLong(promotion -> promotion.timeMicros() + AFTER_PROMOTION_MICROS)
+                .reduce(to, Math::max);
+        return new Recording(name, from, end, replay.snapshots(), replay.events(), List.of());
     }
 
     /** The slot owners at the start of the logs. The time of the CLUSTER NODES reply is unknown, so promotions are traced back to the former masters. */

@@ -46,6 +46,7 @@ final class RemarkReader {
             "Connection with slave client id",
             "Diskless rdb transfer, done",
             "Failover target",
+            "Background SLOT MIGRATION transfer terminated by signal 10",
             "Master did not respond to command during SYNC",
             "Failed to read response from the server",
             "Error reply to PING from",

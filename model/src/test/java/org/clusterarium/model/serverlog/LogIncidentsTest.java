@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -385,6 +386,23 @@ class LogIncidentsTest {
     }
 
     @Test
+    void aRemovedMasterIsNoCauseOfALaterOutage() {
+        String removed = START + "3 M # Cluster state changed: ok\n10 M # Cluster state changed: fail\n"
+                + "12 M # Redis is now ready to exit, bye bye...";
+        String other = "3 M # Cluster state changed: ok\n200 M * Marking node " + B + " as failing (quorum reached).\n"
+                + "200 M # Cluster state changed: fail\n201 M # Cluster state changed: ok";
+
+        LogReport report = read(List.of(removed, other));
+
+        assertThat(report.incidents()).hasSize(1);
+        assertThat(outcomes(report)
+                        .flatMap(outcome -> outcome.causes().stream())
+                        .map(Claim::kind))
+                .doesNotContain(Claim.Kind.SHUT_DOWN);
+        assertThat(report.gaps()).hasAtLeastOneElementOfType(LogGap.RemovalAssumed.class);
+    }
+
+    @Test
     void aReplicaHasNoLinkFromTheStartOfASyncToItsEnd() {
         String replica = "1 S * Running mode=cluster, port=7000.\n1 S * Node configuration loaded, I'm " + B
                 + "\n1 S * Connecting to MASTER 10.0.0.1:7000\n1 S * MASTER <-> REPLICA sync started\n" + DENIED
@@ -406,6 +424,17 @@ class LogIncidentsTest {
                         .events())
                 .extracting(event -> event.getClass().getSimpleName())
                 .containsSubsequence("ElectionStarted", "VoteGranted", "VoteGranted", "Promoted");
+    }
+
+    @Test
+    void aRecordingGoesOnAfterAPromotionInItsLastLine() {
+        String candidate =
+                "1 S * Connecting to MASTER 10.0.0.1:7000\n21 S # Failover election won: I'm the new master.";
+
+        Recording recording = read(List.of(START, candidate)).recording();
+
+        assertThat(recording.toMicros() - recording.events().getLast().timeMicros())
+                .isEqualTo(2_000_000);
     }
 
     @Test

@@ -49,6 +49,7 @@ public final class Motion {
     private final List<Sprite> sprites = new ArrayList<>();
     private final Map<Particle, Box> messages = new LinkedHashMap<>();
     private final LabelPlacer pills = new LabelPlacer();
+    private final List<Box> labelBoxes = new ArrayList<>();
 
     /** Begins with the rings of the timers that run at this time, in microseconds of the deployment's clock. */
     public Motion(LiveScene scene, long nowMicros) {
@@ -180,6 +181,11 @@ public final class Motion {
         lane(from, to).ifPresent(lane -> overlay.add(new Figure.Stroke(lane, line, !kind.isGossip())));
     }
 
+    /** Whether the label of a message lies over a part of this box. */
+    public boolean hasLabelAt(Box box) {
+        return labelBoxes.stream().anyMatch(label -> label.overlap(box) > 0);
+    }
+
     /** Shows a message: with a label if it changes something and there is room, otherwise as a dot. */
     public void addMessage(Particle message) {
         addMessage(message, overlay.size() < MAX_LABELLED ? labelOf(message) : "");
@@ -193,6 +199,7 @@ public final class Motion {
             Box box = pill.orElseGet(() -> Box.around(
                     lane.xAt(message.progress()), lane.yAt(message.progress()), 2 * DOT_REACH, 2 * DOT_REACH));
             messages.put(message, box);
+            pill.ifPresent(labelBoxes::add);
             if (!text.isEmpty() || !isBehindLabel(message, box)) {
                 sprites.add(new Sprite(
                         message.identity(), box, pill.isPresent() ? pill(message, text, box) : dot(message)));

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import javafx.css.PseudoClass;
 import javafx.scene.Group;
@@ -12,6 +13,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Tooltip;
 import org.clusterarium.views.control.LabelPlacer.Box;
+import org.clusterarium.views.scene.Motion;
 import org.clusterarium.views.scene.Switch;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
@@ -20,6 +22,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The buttons in the topology picture, such as Kill and Boot for a host. They are real controls, so the keyboard and screen readers reach them. */
 final class HostSwitches extends Group {
     private static final PseudoClass CUT = PseudoClass.getPseudoClass("cut");
+    private static final PseudoClass BEHIND_LABEL = PseudoClass.getPseudoClass("behind-label");
     /** A narrower button has room for its icon only; in the pixels of the scene. */
     private static final double MIN_WIDTH_FOR_TEXT = 50;
 
@@ -48,8 +51,7 @@ final class HostSwitches extends Group {
         shownInputs = inputs;
         List<Button> used = new ArrayList<>();
         for (Switch one : switches) {
-            Button button =
-                    buttons.computeIfAbsent(List.of(positionKind(one.kind()), one.host()), first -> new Button());
+            Button button = buttons.computeIfAbsent(key(one), first -> new Button());
             configure(button, one);
             button.setDisable(!canChange && one.kind() != Switch.Kind.MENU);
             Box box = one.box();
@@ -63,6 +65,18 @@ final class HostSwitches extends Group {
         buttons.values().retainAll(used);
         getChildren().retainAll(used);
         used.stream().filter(button -> button.getParent() == null).forEach(getChildren()::add);
+    }
+
+    /** Fades the buttons that would cover the label of a message. They can still be pressed. */
+    void giveWay(List<Switch> switches, Motion motion) {
+        for (Switch one : switches) {
+            Optional.ofNullable(buttons.get(key(one)))
+                    .ifPresent(button -> button.pseudoClassStateChanged(BEHIND_LABEL, motion.hasLabelAt(one.box())));
+        }
+    }
+
+    private static List<Object> key(Switch one) {
+        return List.of(positionKind(one.kind()), one.host());
     }
 
     /** Maps opposite actions to one kind, because they share a button. */

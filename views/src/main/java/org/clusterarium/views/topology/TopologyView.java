@@ -262,6 +262,7 @@ public final class TopologyView extends VBox implements FrameView {
                 scene.switches(),
                 canvas.palette().zoom(),
                 lab.filter(control -> control.obstacle().isEmpty()).isPresent());
+        switches.giveWay(scene.switches(), motion);
         if (scene != before) {
             header.show(scene, drag.map(DragViewModel::offersSlotMoves).orElse(true));
             updateDescription();

@@ -33,6 +33,8 @@ public final class LogGapWords {
                         "notUnderstood",
                         unknown.count(),
                         unknown.first().file() + ":" + unknown.first().line());
+            case LogGap.RemovalAssumed(var server, var line) ->
+                messages.get("removalAssumed", server, line.file() + ":" + line.line());
             case LogGap.YearAssumed() -> messages.get("yearAssumed");
             case LogGap.NoSlots() -> messages.get("noSlots");
             case LogGap.ZoneAssumed assumed -> messages.get("zoneAssumed", zone.getId());
