@@ -64,7 +64,11 @@ public final class HealthCheck {
         }
         findings.addAll(WriteCheck.check(observation, merged));
         findings.addAll(PlacementCheck.check(merged, observation));
-        List<NodeId> masters = merged.masters().stream().map(ClusterNode::id).toList();
+        // a dead master is still listed while a replica follows it
+        List<NodeId> masters = merged.masters().stream()
+                .map(ClusterNode::id)
+                .filter(master -> !ReplicationCheck.isLost(master, merged))
+                .toList();
         if (!merged.has(Capability.SHARDS) && masters.size() > 1) {
             List<NodeId> split = ReplicationCheck.split(masters, observation.facts());
             findings.add(

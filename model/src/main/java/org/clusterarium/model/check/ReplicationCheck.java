@@ -64,8 +64,10 @@ public final class ReplicationCheck {
                     boolean isCopying = own.isSyncing() && !isTooOld && hasSyncingReplica(master, facts, merged);
                     findings.add(linkDownFinding(replica.id(), master, observation, isCopying));
                 } else if (!merged.has(Capability.BUS)
-                        && merged.node(master).filter(ClusterNode::isReplica).isPresent()) {
-                    // no failover mends a chain whose middle is lost
+                        && (merged.node(master).filter(ClusterNode::isReplica).isPresent()
+                                || merged.masters().stream()
+                                        .anyMatch(other -> own.isLeftBehindBy(observation.factsOf(other.id()))))) {
+                    // no failover mends a chain whose middle is lost, or a replica that an earlier one has missed
                     findings.add(new ReplicationFinding.ReplicaLinkDown(replica.id(), master));
                 }
             } else if (masterOrUnknown.lacksAckOf(replica.address())
@@ -209,7 +211,7 @@ public final class ReplicationCheck {
     }
 
     /** Whether the master is flagged FAIL or PFAIL. Then its failure is reported instead of the broken links of its replicas. */
-    private static boolean isLost(NodeId master, ClusterTopology merged) {
+    static boolean isLost(NodeId master, ClusterTopology merged) {
         return merged.node(master)
                 .filter(one -> one.has(NodeFlag.FAIL) || one.has(NodeFlag.PFAIL))
                 .isPresent();

@@ -308,6 +308,19 @@ public record ServerState(
         return isCountKnown && isInSync && master.keys() - keys() > bytesBetween + keys();
     }
 
+    /** Whether another server has taken over from the master of this replica, which still has the old history. */
+    public boolean isLeftBehindBy(ServerState successor) {
+        return !masterLinkUp()
+                && !Collections.disjoint(replicationIds(), successor.replicationIds())
+                && !replicationIds().containsAll(successor.replicationIds());
+    }
+
+    /** The bytes of its old master's stream that this replica has, and the successor never got; 0 if there are none, or that is unknown. */
+    public long bytesBeyond(ServerState successor) {
+        long inherited = successor.syncStatistics().inheritedOffset();
+        return inherited >= 0 && isLeftBehindBy(successor) ? Math.max(0, replicationOffset() - inherited) : 0;
+    }
+
     /** Whether this replica has reported no keys, no link and no writes of a master. One that has never synced reports the offset 0 or 1. */
     public boolean hasNoData() {
         return isEmpty() && replicationOffset() <= 1 && !masterLinkUp();

@@ -228,6 +228,7 @@ public record NodeInfo(
      * @param unfilledBacklogBytes by which its replication backlog will still grow; 0 if it has none
      * @param hasReader whether a program without a port reads its replication stream, as a migration does
      * @param withoutAck as {@link InfoReply#replicasWithoutAck()}
+     * @param inheritedOffset up to which it has the stream of its previous history, as after a promotion; negative if it has only one
      */
     public record SyncStatistics(
             long started,
@@ -236,8 +237,9 @@ public record NodeInfo(
             long linkDownSeconds,
             long unfilledBacklogBytes,
             boolean hasReader,
-            List<NodeAddress> withoutAck) {
-        public static final SyncStatistics NONE = new SyncStatistics(0, 0, 0, 0, 0, false, List.of());
+            List<NodeAddress> withoutAck,
+            long inheritedOffset) {
+        public static final SyncStatistics NONE = new SyncStatistics(0, 0, 0, 0, 0, false, List.of(), -1);
 
         public SyncStatistics {
             withoutAck = List.copyOf(withoutAck);
@@ -259,7 +261,9 @@ public record NodeInfo(
                                                     .orElse(0)),
                     info.number("connected_slaves").orElse(0)
                             > info.connectedReplicas().size(),
-                    info.replicasWithoutAck());
+                    info.replicasWithoutAck(),
+                    // the server reports the first byte of its own history
+                    info.number("second_repl_offset").orElse(0) - 1);
         }
     }
 }

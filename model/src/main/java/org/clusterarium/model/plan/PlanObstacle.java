@@ -205,7 +205,7 @@ public enum PlanObstacle {
     LACKS_REPLICAS(
             "Node {0} refuses every write, so no key can move there. Its min-replicas-to-write needs a replica that is up to date. Bring one back, or set min-replicas-to-write to 0 there"),
     CANNOT_SAVE(
-            "Node {0} refuses every write, and so every key that moves, because it could not write its data to disk: look at its log, mend the disk, then send it BGSAVE"),
+            "Node {0} could not write its data to disk, so as a master it refuses every write: look at its log, mend the disk, then send it BGSAVE"),
     MEMORY_FULL(
             "Node {0} refuses writes, because its memory is full: raise maxmemory there, or choose a master that has room"),
     WRITES_PAUSED(

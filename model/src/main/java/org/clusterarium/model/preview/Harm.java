@@ -10,7 +10,7 @@ import org.clusterarium.model.topology.NodeId;
 public enum Harm {
     /** Servers refuse writes, or all commands. */
     STOP_WRITES,
-    /** A planned failover can lose acknowledged writes. */
+    /** A planned failover, or a sync with a successor, can lose acknowledged writes. */
     LOSE_WRITES,
     /** A master has too little memory for its keys. */
     EVICT;
@@ -27,7 +27,7 @@ public enum Harm {
             when successor.refusesWrites() && hasUsableMaster(successor.replica(), before) -> Optional.of(STOP_WRITES);
             case Risk.SuccessorCannotSave(var replica)
             when hasUsableMaster(replica, before) -> Optional.of(STOP_WRITES);
-            case Risk.KeysMissing _ -> Optional.of(LOSE_WRITES);
+            case Risk.KeysMissing _, Risk.NewerWritesDropped _ -> Optional.of(LOSE_WRITES);
             case Risk.Setting set when isOfMemory(set.effect()) -> Optional.of(EVICT);
             case Risk.Setting set when set.level() == Risk.Level.HIGH -> Optional.of(STOP_WRITES);
             case Risk.Memory memory

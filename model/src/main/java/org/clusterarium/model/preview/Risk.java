@@ -202,6 +202,11 @@ public sealed interface Risk {
     @Rated(Level.MEDIUM)
     record SentinelForgotten(String sentinel, String master) implements Risk {}
 
+    /** A replica has {@code bytes} of its old master's stream that the successor never got. Its sync with the successor deletes these writes. */
+    @WireName("NewerWritesDropped")
+    @Rated(Level.HIGH)
+    record NewerWritesDropped(NodeId replica, NodeId master, long bytes) implements Risk {}
+
     /** The node has keys of its own, which are replaced by those of its new master when it syncs. */
     @WireName("KeysDropped")
     @Rated(Level.HIGH)

@@ -354,6 +354,10 @@ final class RiskAssessor {
         if (plan.kind() == PlanKind.UNDO && !isReplica && !picture.topology().has(Capability.SLOTS)) {
             risks.add(new Risk.OwnWritesDropped(replicate.node(), replicate.master()));
         }
+        long newerBytes = picture.factsOf(replicate.node()).bytesBeyond(picture.factsOf(replicate.master()));
+        if (newerBytes > 0 && plan.kind() == PlanKind.REPLICATE) {
+            risks.add(new Risk.NewerWritesDropped(replicate.node(), replicate.master(), newerBytes));
+        }
         long keys = picture.factsOf(replicate.node()).keys();
         boolean isMaster = picture.topology()
                 .node(replicate.node())

@@ -60,9 +60,9 @@ public record InstanceReport(
         return okMillis > GRACE_MILLIS;
     }
 
-    /** Whether it replies, but only with errors: a password or a permission is wrong. */
+    /** Whether it replies, but only with errors: a password or a permission is wrong. False once the errors have stopped too. */
     public boolean isRefusing() {
-        return okMillis > answerMillis + GRACE_MILLIS;
+        return okMillis > answerMillis + GRACE_MILLIS && answerMillis <= 2 * GRACE_MILLIS;
     }
 
     /** What Sentinels call the state of an instance that they watch. */

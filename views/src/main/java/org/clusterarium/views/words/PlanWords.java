@@ -211,6 +211,8 @@ public final class PlanWords {
             case Risk.FailoverNotBlocked(var replica, var master) -> of(replica, master);
             case Risk.ForeignSuccessor(var replica, var master) -> of(replica, master);
             case Risk.StaleSuccessor(var replica, var newer, var bytes) -> of(replica, newer, quantities.bytes(bytes));
+            case Risk.NewerWritesDropped(var replica, var newer, var bytes) ->
+                of(replica, newer, quantities.bytes(bytes));
             case Risk.SentinelsUninformed(var old, var replica) -> of(old, replica);
             case Risk.CutOffSuccessor(var replica, var master, var seconds) ->
                 new Object[] {names.apply(replica), names.apply(master), seconds};

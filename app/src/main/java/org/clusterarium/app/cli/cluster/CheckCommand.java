@@ -70,18 +70,13 @@ public final class CheckCommand extends ServerCommand {
     protected int run() throws IOException {
         ConnectionRequest request = request(seeds.all);
         Session session = connect(request, ConnectionMode.OBSERVE, "");
-        List<String> missing = List.of();
-        if (session.answers().stream().noneMatch(answer -> answer.shape().has(Capability.BUS))) {
-            StoredFactsReader.AbsentReplicas absent = session.storedFacts(environment.knownServers())
-                    .absentReplicas(session.addresses(), !session.sentinels().isEmpty());
-            session = absent.cutOff().isEmpty() ? session : session.with(absent.cutOff());
-            missing = absent.silent();
-        }
+        StoredFactsReader.AbsentReplicas absent = session.absentReplicas(environment.knownServers());
+        session = session.with(absent);
         SettledCheck check = SettledCheck.ofServers(session);
         HealthEvidence evidence = check.evidence()
                 .with(new StoredFacts(
                         StoredFactsReader.openJournals(environment.journals(console::warn), session.topology()),
-                        missing));
+                        absent.silent()));
         return printReport(
                 check, evidence, environment.settings(request).suppression().with(accepted.kinds));
     }

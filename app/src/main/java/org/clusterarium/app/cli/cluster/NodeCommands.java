@@ -206,11 +206,20 @@ public final class NodeCommands {
         }
     }
 
+    /** Changes roles. Only a dead master knew all its replicas, so this also asks the servers that {@code cluster check} has seen. */
+    abstract static class RoleCommand extends OperationCommand {
+        @Override
+        protected Session open(ConnectionRequest request) throws IOException {
+            Session session = super.open(request);
+            return session.with(session.absentReplicas(environment.knownServers()));
+        }
+    }
+
     /** {@code cluster replicate}. */
     @Command(
             name = "replicate",
             description = "Makes a server a replica of another master. It must be a replica or an empty master.")
-    public static final class Replicate extends OperationCommand {
+    public static final class Replicate extends RoleCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] NODE",
                 arity = "1..*",
@@ -240,9 +249,9 @@ public final class NodeCommands {
             name = "failover",
             description = {
                 "Promotes a replica, and waits until every node knows it.",
-                "Outside a cluster: if the master is dead, name all its replicas first."
+                "Outside a cluster: if the master is dead, name all its replicas first, unless 'cluster check' has just seen them."
             })
-    public static final class Failover extends OperationCommand {
+    public static final class Failover extends RoleCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] NODE",
                 arity = "1..*",

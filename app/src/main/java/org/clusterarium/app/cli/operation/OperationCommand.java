@@ -83,7 +83,7 @@ public abstract class OperationCommand extends ServerCommand {
     @Option(
             names = "--lose-writes",
             description =
-                    "With --yes, go on although a failover can lose acknowledged writes, as when the replica lacks most keys.")
+                    "With --yes, go on although acknowledged writes can be lost, as when the new master lacks keys of another server.")
     private boolean loseWrites;
 
     @Option(

@@ -344,7 +344,9 @@ final class OperationReport implements OperationListener {
 
     private static Optional<String> advice(Reason reason) {
         return switch (reason.what()) {
-            case KEY_EXISTS -> Optional.of("cluster resume --replace overwrites such keys with those of the source.");
+            case KEY_EXISTS ->
+                Optional.of(
+                        "cluster resume --replace overwrites such keys with those of the source. To keep a key of the cluster, delete it in the source, and resume.");
             case NOT_RESET ->
                 reason.text().contains("containing keys")
                         ? Optional.of(

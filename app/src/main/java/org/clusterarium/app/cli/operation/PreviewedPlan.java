@@ -132,7 +132,8 @@ public record PreviewedPlan(
         }
     }
 
-    private static RefusedException refused(Risk risk, Harm harm) {
+    private RefusedException refused(Risk risk, Harm harm) {
+        PlanWords words = PlanWords.ofAddresses(topology(), Locale.ENGLISH);
         return switch (risk) {
             case Risk.WritesStop stop ->
                 refused("--stop-writes", PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
@@ -143,13 +144,8 @@ public record PreviewedPlan(
                         successor.replica(),
                         "writes",
                         "its ACL lets no user write");
-            case Risk.SuccessorCannotSave(var replica) ->
-                refused(
-                        "--stop-writes",
-                        PlanObstacle.REFUSES,
-                        replica,
-                        "writes",
-                        "it could not write its data to disk");
+            case Risk.SuccessorCannotSave _ -> refused("--stop-writes", PlanObstacle.SAID, words.risk(risk));
+            case Risk.NewerWritesDropped _ -> refused("--lose-writes", PlanObstacle.SAID, words.risk(risk));
             case Risk.KeysMissing lack ->
                 refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
             case Risk.Memory(var successor, var used, var maxBytes, var guess) ->

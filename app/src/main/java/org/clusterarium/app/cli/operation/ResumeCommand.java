@@ -73,7 +73,7 @@ public final class ResumeCommand extends ServerCommand {
     @Option(
             names = "--keep-target",
             description = {
-                "After BUSYKEY: keep the keys that the target has, and delete them at the source.",
+                "After BUSYKEY in a move of slots: keep the keys that the target has, and delete them at the source.",
                 "For a source that has restarted with older data."
             })
     private boolean keepTarget;
@@ -120,6 +120,10 @@ public final class ResumeCommand extends ServerCommand {
     private int end(Session session, ConnectionRequest request, Path path, RunnerOptions options) throws IOException {
         List<NodeView> views = session.views();
         Plan plan = OperationRun.left(path).operation().plan();
+        if (keepTarget && plan.kind() == PlanKind.IMPORT) {
+            throw usageError(
+                    "--keep-target is for moves of slots. To keep a key of the cluster, delete it in the source of the import, and resume.");
+        }
         // a user who repeats an interrupted --roll-back wants it to go on, and not the first operation again
         boolean rollsBack = ending != null && ending.rollBack && plan.kind() != PlanKind.UNDO;
         // discover the Sentinels first, because they may need a different login

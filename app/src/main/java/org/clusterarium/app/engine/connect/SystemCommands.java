@@ -69,10 +69,10 @@ public final class SystemCommands {
                 input);
     }
 
-    /** The first word of a command line, if it is the path of a file that does not exist. Other mistakes show only when the shell runs the line. */
+    /** The first word of a command line, if it is the path of a file that does not exist or cannot be run. Other mistakes show only when the shell runs the line. */
     public static Optional<String> missingScript(String line) {
         Matcher script = SCRIPT.matcher(line);
-        return script.lookingAt() && Files.notExists(Path.of(script.group(1)))
+        return script.lookingAt() && !Files.isExecutable(Path.of(script.group(1)))
                 ? Optional.of(script.group(1))
                 : Optional.empty();
     }

@@ -20,6 +20,7 @@ import org.clusterarium.app.engine.monitor.survey.Survey.ReaderContext;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.run.StoredFactsReader;
+import org.clusterarium.app.engine.operation.run.StoredFactsReader.AbsentReplicas;
 import org.clusterarium.app.engine.storage.KnownServers;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -167,6 +168,21 @@ public record Session(
 
     public StoredFactsReader storedFacts(KnownServers known) {
         return new StoredFactsReader(gateway.forPolling(), gateway.routes(), secrets, known);
+    }
+
+    /** Looks for the servers that an earlier survey has seen with these, and that none lists now. Finds none in a cluster. Blocks. */
+    public AbsentReplicas absentReplicas(KnownServers known) {
+        if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
+            return new AbsentReplicas(List.of(), List.of());
+        }
+        boolean hasMaster = answers.stream().anyMatch(answer -> answer.info().master());
+        return storedFacts(known)
+                .absentReplicas(addresses(), hasMaster, !sentinels().isEmpty());
+    }
+
+    /** This session with those of the absent servers that answer. */
+    public Session with(AbsentReplicas absent) {
+        return absent.cutOff().isEmpty() ? this : with(absent.cutOff());
     }
 
     /** @param folder for copies of data */

@@ -147,7 +147,7 @@ class CommandCasesTest {
     @Test
     void keysThatAreThereAlreadyAreLeftOutAndCounted() {
         try (RedisProcess source = RedisProcess.start()) {
-            send(source, "SET", "a", "1");
+            send(source, "SET", "a", "one");
             send(source, "SADD", "b", "x", "y", "z");
             String[] take = {
                 "cluster", "import", seed, "--from", source.address().hostAndPort(), "--copy", "--yes"
@@ -159,7 +159,7 @@ class CommandCasesTest {
             assertThat(commands.execute(take)).as(commands.said()).isZero();
             assertThat(commands.out()).contains("1 key brought, 2 keys already there");
 
-            send(source, "SET", "a", "2");
+            send(source, "SET", "a", "two");
             assertThat(commands.execute(take)).isEqualTo(1);
             assertThat(commands.out())
                     .containsPattern(

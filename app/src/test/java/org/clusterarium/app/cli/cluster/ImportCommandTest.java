@@ -80,7 +80,10 @@ class ImportCommandTest {
                             source.address().hostAndPort(),
                             "--yes"))
                     .isEqualTo(1);
-            assertThat(commands.out()).contains("with another value or expiry");
+            assertThat(commands.out())
+                    .contains("with another value or expiry, and the servers do not say which value is newer");
+            assertThat(commands.execute("cluster", "resume", seed, "--keep-target"))
+                    .isEqualTo(2);
             assertThat(cluster.send(0, "TTL", "flag")).isEqualTo(new NodeReply.Int(-1));
 
             cluster.send(0, "EXPIRE", "flag", "60");

@@ -2,7 +2,10 @@ package org.clusterarium.app.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,12 +180,8 @@ class UnverifiedRolesTest {
     void aFailoverNeedsConsentIfTheDiskOfTheReplicaWouldStopWrites(boolean stopsWrites) throws IOException {
         TestDeployment pair = keep(TestDeployment.replicated(TestServer.REDIS_6_2, 1));
         RedisProcess replica = pair.server(1);
-        replica.ask("CONFIG", "SET", "save", "3600 1");
         replica.ask("CONFIG", "SET", "stop-writes-on-bgsave-error", stopsWrites ? "yes" : "no");
-        Files.deleteIfExists(replica.folder().resolve("dump.rdb"));
-        Files.createDirectory(replica.folder().resolve("dump.rdb"));
-        replica.ask("BGSAVE");
-        Await.until("the snapshot has failed", () -> replica.ask("INFO").contains("rdb_last_bgsave_status:err"));
+        breakDisk(replica);
 
         int exit = commands.execute("cluster", "failover", name(pair.server(0)), name(replica), "--yes");
 
@@ -206,15 +205,63 @@ class UnverifiedRolesTest {
     }
 
     @Test
-    void aCheckStillFindsTheOtherReplicaOfADeadMaster() {
+    void theOtherReplicaOfADeadMasterIsStillFoundAndKeepsItsNewerWrites() {
         TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
+        RedisProcess promoted = group.server(1);
+        RedisProcess newer = group.server(2);
         commands.execute("cluster", "check", name(group.server(0)));
+        promoted.ask("REPLICAOF", "NO", "ONE");
+        group.server(0).ask("SET", "late", "1");
+        Await.until("the write has arrived", () -> newer.ask("GET", "late").equals("1"));
         group.server(0).kill();
-        group.server(1).ask("REPLICAOF", "NO", "ONE");
+        promoted.ask("SET", "since", "x".repeat(1_000));
 
-        commands.execute("cluster", "check", name(group.server(1)));
+        for (RedisProcess seed : List.of(promoted, newer)) {
+            commands.execute("cluster", "check", name(seed));
+            assertThat(commands.said())
+                    .contains("Replica " + name(newer) + " is not connected")
+                    .doesNotContain("know nothing of each other", "There is no master");
+        }
 
-        assertThat(commands.said()).contains(name(group.server(2)));
+        String replicate = "cluster replicate %1$s %2$s --master-id %1$s --yes".formatted(name(promoted), name(newer));
+        assertThat(commands.execute(replicate.split(" "))).isEqualTo(1);
+        assertThat(commands.said()).contains("of writes from its old master", "--lose-writes");
+        assertThat(newer.ask("GET", "late")).isEqualTo("1");
+        assertThat(commands.execute((replicate + " --lose-writes").split(" ")))
+                .as(commands.said())
+                .isZero();
+    }
+
+    @Test
+    void aMaintenanceAsksBeforeItGoesOnWithAServerWhoseDiskHasFailed() {
+        TestDeployment pair = keep(TestDeployment.replicated(TestServer.REDIS_6_2, 1));
+        RedisProcess replica = pair.server(1);
+        InputStream person = new SequenceInputStream(
+                new InputStream() {
+                    @Override
+                    public int read() throws IOException {
+                        replica.kill();
+                        replica.startAgain();
+                        Await.until("it is in sync", () -> replica.ask("INFO").contains("master_link_status:up"));
+                        breakDisk(replica);
+                        return -1;
+                    }
+                },
+                new ByteArrayInputStream("\nyes\n".getBytes(StandardCharsets.US_ASCII)));
+
+        commands.execute(person, "cluster", "maintenance", name(pair.server(0)), "--node-by-node", "--yes");
+
+        assertThat(commands.said())
+                .contains("Please check: Node " + name(replica) + " could not write its data to disk");
+        assertThat(pair.server(0).ask("SET", "key", "value")).isEqualTo("OK");
+    }
+
+    private static void breakDisk(RedisProcess server) throws IOException {
+        server.ask("CONFIG", "SET", "save", "3600 1");
+        Files.deleteIfExists(server.folder().resolve("dump.rdb"));
+        Files.createDirectory(server.folder().resolve("dump.rdb"));
+        server.ask("BGSAVE");
+        Await.until("the snapshot has failed", () -> server.ask("INFO").contains("rdb_last_bgsave_status:err"));
     }
 
     @Test

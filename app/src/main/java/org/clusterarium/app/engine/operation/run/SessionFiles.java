@@ -54,8 +54,10 @@ record SessionFiles(SessionAccess session, OperationJournals journals) {
                 .filter(node -> survey.observation().facts().containsKey(node.id()))
                 .map(node -> session.guide().routes().reachable(node.id(), node.address()))
                 .toList();
-        StoredFactsReader.AbsentReplicas absent =
-                reader().absentReplicas(answering, !session.guide().sentinels().isEmpty());
+        boolean hasMaster = nodes.masters().stream()
+                .anyMatch(node -> survey.observation().facts().containsKey(node.id()));
+        StoredFactsReader.AbsentReplicas absent = reader().absentReplicas(
+                        answering, hasMaster, !session.guide().sentinels().isEmpty());
         session.guide().alsoPoll(absent.cutOff());
         return absent.silent();
     }

@@ -31,7 +31,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
     /**
      * The replicas that were seen earlier, and that no master lists now.
      *
-     * @param cutOff replicas that answer and still follow one of the servers found, or a silent one
+     * @param cutOff replicas that answer and still follow one of the servers found, or a silent one; also the successor of a missing master
      * @param silent {@code host:port} of those that do not answer, or were gone for too long to be given the password
      */
     public record AbsentReplicas(List<NodeAddress> cutOff, List<String> silent) {}
@@ -51,9 +51,10 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
      * Probes the replicas that no master lists any more, and stores which servers belong together now. For servers outside a cluster only.
      *
      * @param answering the reachable addresses of the servers that were found
+     * @param hasMaster whether one of them is a master. If none is, a known server that is a master now is probably the successor
      * @param hasSentinels whether Sentinels watch the servers. They detect missing replicas themselves
      */
-    public AbsentReplicas absentReplicas(Collection<NodeAddress> answering, boolean hasSentinels) {
+    public AbsentReplicas absentReplicas(Collection<NodeAddress> answering, boolean hasMaster, boolean hasSentinels) {
         AbsentReplicas absent = new AbsentReplicas(new ArrayList<>(), new ArrayList<>());
         Set<String> found =
                 answering.stream().map(NodeAddress::hostAndPort).collect(Collectors.toCollection(LinkedHashSet::new));
@@ -65,7 +66,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
             known.companions(found).forEach(server -> probe(server, others, absent.silent()));
             others.forEach((server, info) -> {
                 // the replica of a dead master can have its last writes
-                if (follows(info, found) || follows(info, absent.silent())) {
+                if (follows(info, found) || follows(info, absent.silent()) || info.master() && !hasMaster) {
                     absent.cutOff().add(server);
                 } else {
                     // it is now a master, or follows another master

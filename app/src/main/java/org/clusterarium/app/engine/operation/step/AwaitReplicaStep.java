@@ -4,8 +4,14 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.check.WriteCheck;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -26,6 +32,9 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
      */
     private static final Duration SYNC_ATTEMPT = Duration.ofSeconds(2);
 
+    private static final Set<WriteObstacle> DISK_FAILURES =
+            Set.of(WriteObstacle.SNAPSHOT, WriteObstacle.APPEND_ONLY_FILE);
+
     @Override
     public void needs(RequiredRights rights) {
         rights.at(step.replica(), "info").at(step.master(), "info");
@@ -37,16 +46,40 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
 
     @Override
     public void run(StepIo io) {
-        awaitSync(io);
+        NodeInfo replica = awaitSync(io);
         blocker().lift(io);
+        if (context.plan().kind() == PlanKind.MAINTENANCE
+                && !Collections.disjoint(replica.obstacles(), DISK_FAILURES)) {
+            awaitDisk(io);
+        }
+    }
+
+    /** A disk can fail during the work on its host, and a later step may promote this server. The user can accept that. */
+    private void awaitDisk(StepIo io) {
+        while (isStoppedByDisk(io) && !(io.progress().waitsForPerson && io.takeProceed())) {
+            io.askPerson(Optional.of(Reason.of(PlanObstacle.CANNOT_SAVE, step.replica())));
+            io.sleep(Duration.ofSeconds(1));
+        }
+        io.askPerson(Optional.empty());
+    }
+
+    private boolean isStoppedByDisk(StepIo io) {
+        List<NodeReply> settings = io.ask(
+                step.replica(),
+                WriteCheck.SNAPSHOT_SETTINGS.stream()
+                        .map(name -> NodeCommand.of("CONFIG", "GET", name))
+                        .toList());
+        ServerState now =
+                ServerState.ofInfo(io.ask(step.replica(), StepIo.INFO)).orElse(ServerState.UNKNOWN);
+        return !Collections.disjoint(WriteCheck.refusals(now, ServerQuery.settings(settings)), DISK_FAILURES);
     }
 
     private FailoverBlocker blocker() {
         return new FailoverBlocker(context, step.replica());
     }
 
-    /** The replica has caught up when it has what the master had when the link was first seen up. */
-    private void awaitSync(StepIo io) {
+    /** The replica has caught up when it has what the master had when the link was first seen up. Returns its last answer. */
+    private NodeInfo awaitSync(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
         Deadline attempt = io.deadline(SYNC_ATTEMPT);
         // the master's offset when the link was first seen up; negative until then
@@ -61,7 +94,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
             if (isLinked && hasMigrated(io)) {
                 io.progress().verifications =
                         List.of(Verification.passed(PlanObstacle.CHECKED_MIGRATED, step.replica()));
-                return;
+                return replica.orElseThrow();
             }
             if (context.isCluster()
                     && !replies.get(1).answered()
@@ -80,7 +113,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                 }
                 deadline.retry(whyWaiting(what, replies));
             } else if (followsThisMaster(io, replica.orElseThrow(), master.orElseThrow())) {
-                return;
+                return replica.orElseThrow();
             } else {
                 deadline.retry(Reason.of(PlanObstacle.FOLLOWS_NOT, step.replica()));
             }

@@ -112,7 +112,16 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
         private static final NodeReply NO_KEY = new NodeReply.Int(-2);
 
         static Copy of(List<NodeReply> replies) {
-            return new Copy(replies.get(0), replies.get(1), replies.get(2));
+            NodeReply value = replies.get(1);
+            return new Copy(mayBeShared(value) ? new NodeReply.Nil() : replies.get(0), value, replies.get(2));
+        }
+
+        /** Whether a payload is a string with a number of 16 bits at most. Keys share such values, and their idle time: findings/fresh-counter-has-been-idle-for-weeks.sh. */
+        private static boolean mayBeShared(NodeReply dump) {
+            return dump instanceof NodeReply.Text(byte[] bytes)
+                    && bytes.length > 1
+                    && bytes[0] == 0
+                    && (bytes[1] & 0xFE) == 0xC0;
         }
 
         Optional<NodeReply> trouble() {
