@@ -2,6 +2,7 @@ package org.clusterarium.model.preview;
 
 import java.util.Optional;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -28,6 +29,8 @@ public enum Harm {
             case Risk.SuccessorCannotSave(var replica)
             when hasUsableMaster(replica, before) -> Optional.of(STOP_WRITES);
             case Risk.KeysMissing _, Risk.NewerWritesDropped _ -> Optional.of(LOSE_WRITES);
+            // outside a cluster, the plan itself tells the newer replica to follow
+            case Risk.StaleSuccessor _ when !before.has(Capability.BUS) -> Optional.of(LOSE_WRITES);
             case Risk.Setting set when isOfMemory(set.effect()) -> Optional.of(EVICT);
             case Risk.Setting set when set.level() == Risk.Level.HIGH -> Optional.of(STOP_WRITES);
             case Risk.Memory memory

@@ -48,6 +48,7 @@ record SuccessorRisks(ClusterPicture picture, NodeId master, NodeId replica) {
             long seconds = picture.factsOf(replica).syncStatistics().linkDownSeconds();
             risks.add(new Risk.CutOffSuccessor(replica, master, seconds));
         }
+        earlierSuccessors().forEach(other -> risks.add(new Risk.TwoMasters(other, replica)));
         newerReplica().ifPresent(newer -> risks.add(new Risk.StaleSuccessor(replica, newer, lead(newer))));
         return risks;
     }
@@ -59,6 +60,14 @@ record SuccessorRisks(ClusterPicture picture, NodeId master, NodeId replica) {
                         .anyMatch(other -> hasOtherHistory(other.id())
                                 && !other.has(NodeFlag.NOFAILOVER)
                                 && !picture.hasOtherShard(other.id()));
+    }
+
+    /** The servers outside a cluster that have already taken over from the silent master. They stay masters. */
+    private Stream<NodeId> earlierSuccessors() {
+        return picture.topology().masters().stream()
+                .map(ClusterNode::id)
+                .filter(other -> !picture.topology().has(Capability.BUS)
+                        && picture.factsOf(replica).isLeftBehindBy(picture.factsOf(other)));
     }
 
     private Optional<NodeId> newerReplica() {

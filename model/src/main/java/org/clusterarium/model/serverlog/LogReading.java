@@ -24,9 +24,6 @@ import org.clusterarium.model.trace.TraceEvent;
 
 /** Makes a recording of what the servers of a deployment wrote into their logs. What they did not write stays unknown. */
 public final class LogReading {
-    /** Logs often end with a promotion. The recording keeps its last state for this long, so that a replay can show the result. */
-    private static final long AFTER_PROMOTION_MICROS = 2 * Entries.SECOND;
-
     private final List<LoggedServer> servers;
 
     /** The first CLUSTER NODES reply among the files; empty if there is none. */
@@ -136,11 +133,7 @@ public final class LogReading {
             replay = new LogReplay(directory, owners, new SnapshotBuilder(Shape.CLUSTER));
             replay.run(from, statements, silences);
         }
-        long end = replay.events().stream()
-                .filter(TraceEvent.Promoted.class::isInstance)
-                .mapToLong(promotion -> promotion.timeMicros() + AFTER_PROMOTION_MICROS)
-                .reduce(to, Math::max);
-        return new Recording(name, from, end, replay.snapshots(), replay.events(), List.of());
+        return new Recording(name, from, to, replay.snapshots(), replay.events(), List.of());
     }
 
     /** The slot owners at the start of the logs. The time of the CLUSTER NODES reply is unknown, so promotions are traced back to the former masters. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -424,17 +423,6 @@ class LogIncidentsTest {
                         .events())
                 .extracting(event -> event.getClass().getSimpleName())
                 .containsSubsequence("ElectionStarted", "VoteGranted", "VoteGranted", "Promoted");
-    }
-
-    @Test
-    void aRecordingGoesOnAfterAPromotionInItsLastLine() {
-        String candidate =
-                "1 S * Connecting to MASTER 10.0.0.1:7000\n21 S # Failover election won: I'm the new master.";
-
-        Recording recording = read(List.of(START, candidate)).recording();
-
-        assertThat(recording.toMicros() - recording.events().getLast().timeMicros())
-                .isEqualTo(2_000_000);
     }
 
     @Test

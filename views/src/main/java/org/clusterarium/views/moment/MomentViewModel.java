@@ -337,9 +337,16 @@ public final class MomentViewModel {
         });
     }
 
-    /** Whether playback rests at the moment that {@link #seekEvent} has chosen. */
+    /** Whether playback rests at the moment that {@link #seekEvent} has chosen, or at the last event of a recording. */
     public boolean restsAtEvent() {
-        return !playing.get() && timeMicros.get() == eventMicros;
+        return !playing.get() && (timeMicros.get() == eventMicros || isAtEndOfRecording());
+    }
+
+    private boolean isAtEndOfRecording() {
+        return isRecording()
+                && timeline()
+                        .filter(past -> timeMicros.get() >= past.endMicros())
+                        .isPresent();
     }
 
     /** Shows a past moment and pauses there; it is clamped to the start and end of the timeline. */
@@ -366,16 +373,10 @@ public final class MomentViewModel {
         } else if (live.get()) {
             live.set(false);
             playing.set(false);
+        } else if (isAtEndOfRecording() && !playing.get()) {
+            playFromStart();
         } else {
-            boolean atEnd = isRecording()
-                    && timeline()
-                            .filter(past -> timeMicros.get() >= past.endMicros())
-                            .isPresent();
-            if (atEnd && !playing.get()) {
-                playFromStart();
-            } else {
-                playing.set(!playing.get());
-            }
+            playing.set(!playing.get());
         }
     }
 

@@ -105,8 +105,12 @@ class MomentViewModelTest {
 
         moment.togglePlaying();
         assertThat(moment.timeMicros().get()).isEqualTo(SampleDeployment.START);
+        assertThat(moment.restsAtEvent()).isFalse();
         moment.pulse(SampleDeployment.END - SampleDeployment.START);
         assertThat(moment.playing().get()).isFalse();
+        assertThat(moment.restsAtEvent())
+                .as("a last promotion is drawn as finished")
+                .isTrue();
         assertThat(moment.live().get()).isFalse();
     }
 
