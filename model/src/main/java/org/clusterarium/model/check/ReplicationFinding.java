@@ -97,6 +97,11 @@ public sealed interface ReplicationFinding extends Finding {
     @WireName("ReplicaMissing")
     record ReplicaMissing(String address) implements ReplicationFinding {}
 
+    /** Outside a cluster: a server that was seen with these a while ago is a master beside theirs now. None of them lists it. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("UnlistedMaster")
+    record UnlistedMaster(String address) implements ReplicationFinding {}
+
     /** The data of the master does not fit into the {@code maxmemory} of its replica: as a master it would delete keys, or refuse writes. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("ReplicaTooSmall")

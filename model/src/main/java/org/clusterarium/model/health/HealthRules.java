@@ -225,6 +225,9 @@ public final class HealthRules {
         evidence.stored.missingReplicas().stream()
                 .filter(address -> !isListed(address, evidence))
                 .forEach(address -> findings.add(new ReplicationFinding.ReplicaMissing(address)));
+        evidence.stored.otherMasters().stream()
+                .filter(address -> !isListed(address, evidence))
+                .forEach(address -> findings.add(new ReplicationFinding.UnlistedMaster(address)));
         evidence.unwritableFiles.forEach(
                 (sentinel, error) -> findings.add(new SentinelFinding.FileUnwritable(sentinel, error)));
         return findings;

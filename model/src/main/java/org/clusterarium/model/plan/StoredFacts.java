@@ -7,13 +7,15 @@ import java.util.List;
  *
  * @param operations that were begun on these servers and have not ended, the newest first
  * @param missingReplicas {@code host:port} of replicas outside a cluster that were seen earlier and do not answer now
+ * @param otherMasters {@code host:port} of servers outside a cluster that were seen earlier, and are masters of their own now
  */
-public record StoredFacts(List<OpenJournal> operations, List<String> missingReplicas) {
-    public static final StoredFacts NONE = new StoredFacts(List.of(), List.of());
+public record StoredFacts(List<OpenJournal> operations, List<String> missingReplicas, List<String> otherMasters) {
+    public static final StoredFacts NONE = new StoredFacts(List.of(), List.of(), List.of());
 
     public StoredFacts {
         operations = List.copyOf(operations);
         missingReplicas = List.copyOf(missingReplicas);
+        otherMasters = List.copyOf(otherMasters);
     }
 
     /**

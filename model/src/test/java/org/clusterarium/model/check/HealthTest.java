@@ -33,7 +33,7 @@ class HealthTest {
             HealthState.AT_RISK,
             """
             ClientsAlmostFull CopiesHidden FewMasters NoAutomaticFailover NoSpareReplica ReplicaLacksUsers ReplicaNeedsReplicas ReplicationLoop
-            AddressLost ConfigurationDiffers CopyRepeats DiskRefused ImportRepeats OperationUnfinished ReplicaMissing
+            AddressLost ConfigurationDiffers CopyRepeats DiskRefused ImportRepeats OperationUnfinished ReplicaMissing UnlistedMaster
             ReplicaLacksKeys ReplicaTooOld ReplicaTooSmall DownAfterShort EpochCollision FewSentinels
             FollowsOutsider Ghost HidesInfoFromSentinels InHandshake LinkDown MajorityOnOneHost
             MasterWithoutReplica MemoryAlmostFull NoFitReplica NoSentinelMajority NoSentinelQuorum NodeFailed

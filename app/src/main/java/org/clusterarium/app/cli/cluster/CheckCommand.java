@@ -34,7 +34,6 @@ import org.clusterarium.model.health.HealthRules;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
-import org.clusterarium.model.plan.StoredFacts;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -74,9 +73,8 @@ public final class CheckCommand extends ServerCommand {
         session = session.with(absent);
         SettledCheck check = SettledCheck.ofServers(session);
         HealthEvidence evidence = check.evidence()
-                .with(new StoredFacts(
-                        StoredFactsReader.openJournals(environment.journals(console::warn), session.topology()),
-                        absent.silent()));
+                .with(absent.with(
+                        StoredFactsReader.openJournals(environment.journals(console::warn), session.topology())));
         return printReport(
                 check, evidence, environment.settings(request).suppression().with(accepted.kinds));
     }

@@ -178,7 +178,6 @@ public final class NodeCommands {
         protected int perform(Session session, PreviewedPlan planned) throws IOException {
             int exit = super.perform(session, planned);
             if (exit == 0 && !dryRun) {
-                session.storedFacts(environment.knownServers()).forgetDetached(planned.plan());
                 dropSeed(session, planned.survey().picture().topology());
             }
             return exit;

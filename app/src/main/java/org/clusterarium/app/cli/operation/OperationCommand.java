@@ -375,7 +375,7 @@ public abstract class OperationCommand extends ServerCommand {
         ClusterTopology now = planned.topology();
         RunnerOptions options =
                 RunnerOptions.DEFAULT.with(openSlots, yes ? accepted() : RunnerOptions.ACCEPTABLE_RISKS);
-        OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, plan.nodes()));
+        OperationReport report = new OperationReport(console, environment, new PlainNames(now, plan.nodes()));
         try (OperationRun run =
                 OperationRun.begin(context, environment.journals(console::warn), plan, now, options, pace(), report)) {
             untilBegun.close();

@@ -1,7 +1,6 @@
 package org.clusterarium.app.cli.operation;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +15,7 @@ import org.clusterarium.app.cli.base.FixHints;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
 import org.clusterarium.app.engine.operation.run.OperationListener;
 import org.clusterarium.app.engine.operation.run.OperationRun;
+import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.session.PlainNames;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.launch.Console;
@@ -65,7 +65,7 @@ final class OperationReport implements OperationListener {
                     + " That loses what clients have written to these keys since the restart. --replace would let the values of the restarted master win.";
 
     private final Console console;
-    private final InputStream in;
+    private final Environment environment;
     private final boolean isTerminal;
     private final long began = System.nanoTime();
     private long lastRewriteNanos = began;
@@ -83,9 +83,9 @@ final class OperationReport implements OperationListener {
     private @Nullable HandOverPrompt prompt;
 
     /** @param in the input on which the user confirms that a host is back */
-    OperationReport(Console console, InputStream in, PlainNames names) {
+    OperationReport(Console console, Environment environment, PlainNames names) {
         this.console = console;
-        this.in = in;
+        this.environment = environment;
         this.names = names;
         java.io.Console system = System.console();
         isTerminal = !console.json() && system != null && system.isTerminal();
@@ -103,6 +103,10 @@ final class OperationReport implements OperationListener {
         }
         try (SafeStop ignored = new SafeStop(run::pause, INTERRUPTED)) {
             OperationState state = work.run();
+            if (state.phase() == OperationPhase.DONE) {
+                session.storedFacts(environment.knownServers())
+                        .forgetDetached(state.operation().plan());
+            }
             List<String> strays = state.phase() == OperationPhase.DONE
                             && state.operation().plan().mayLeaveStrayKeys()
                     ? strayKeys(session)
@@ -123,7 +127,7 @@ final class OperationReport implements OperationListener {
 
     private synchronized void prompt(Progress progress) {
         if (prompt == null && currentRun != null && progress.waitsForPerson()) {
-            prompt = new HandOverPrompt(console, in, currentRun);
+            prompt = new HandOverPrompt(console, environment.in(), currentRun);
         }
         if (prompt != null) {
             prompt.progressed(progress);

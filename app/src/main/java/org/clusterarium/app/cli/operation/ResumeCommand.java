@@ -138,7 +138,7 @@ public final class ResumeCommand extends ServerCommand {
 
         environment.logInAtSource(session, request, plan);
 
-        OperationReport report = new OperationReport(console, environment.in(), names);
+        OperationReport report = new OperationReport(console, environment, names);
         try (OperationRun run =
                 OperationRun.reopen(session.context(environment.backups()), path, options, pace.pace, report)) {
             if (spec.commandLine().getParseResult().hasMatchedOption("--throttle")) {
@@ -238,9 +238,7 @@ public final class ResumeCommand extends ServerCommand {
             return leave(run, views);
         }
         OperationReport report = new OperationReport(
-                console,
-                environment.in(),
-                new PlainNames(now, recovery.rollBack().nodes()));
+                console, environment, new PlainNames(now, recovery.rollBack().nodes()));
 
         try (OperationRun back = run.beginRollback(environment.journals(console::warn), recovery, now, report)) {
             int end = report.follow(session, back, () -> back.run(now));

@@ -62,7 +62,7 @@ public final class SentinelCheckCommand extends ServerCommand {
         SentinelStatus status = new SentinelStatus(check.sentinels(), console);
         ClusterTopology servers = session.views().isEmpty() ? ClusterTopology.EMPTY : session.topology();
         evidence.with(new StoredFacts(
-                StoredFactsReader.openJournals(environment.journals(console::warn), servers), List.of()));
+                StoredFactsReader.openJournals(environment.journals(console::warn), servers), List.of(), List.of()));
         FindingWords words = FindingWords.ofAddresses(servers, check.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
                 HealthRules.findings(evidence),

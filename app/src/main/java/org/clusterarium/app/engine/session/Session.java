@@ -173,11 +173,11 @@ public record Session(
     /** Looks for the servers that an earlier survey has seen with these, and that none lists now. Finds none in a cluster. Blocks. */
     public AbsentReplicas absentReplicas(KnownServers known) {
         if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
-            return new AbsentReplicas(List.of(), List.of());
+            return AbsentReplicas.NONE;
         }
-        boolean hasMaster = answers.stream().anyMatch(answer -> answer.info().master());
+        long masters = answers.stream().filter(answer -> answer.info().master()).count();
         return storedFacts(known)
-                .absentReplicas(addresses(), hasMaster, !sentinels().isEmpty());
+                .absentReplicas(addresses(), masters, !sentinels().isEmpty());
     }
 
     /** This session with those of the absent servers that answer. */

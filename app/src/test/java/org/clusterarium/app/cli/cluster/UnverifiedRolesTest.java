@@ -205,59 +205,6 @@ class UnverifiedRolesTest {
     }
 
     @Test
-    void theOtherReplicaOfADeadMasterIsStillFoundAndKeepsItsNewerWrites() {
-        TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
-        RedisProcess promoted = group.server(1);
-        RedisProcess newer = group.server(2);
-        commands.execute("cluster", "check", name(group.server(0)));
-        promoted.ask("REPLICAOF", "NO", "ONE");
-        group.server(0).ask("SET", "late", "1");
-        Await.until("the write has arrived", () -> newer.ask("GET", "late").equals("1"));
-        group.server(0).kill();
-        promoted.ask("SET", "since", "x".repeat(1_000));
-
-        for (RedisProcess seed : List.of(promoted, newer)) {
-            commands.execute("cluster", "check", name(seed));
-            assertThat(commands.said())
-                    .contains("Replica " + name(newer) + " is not connected")
-                    .doesNotContain("know nothing of each other", "There is no master");
-        }
-
-        String replicate = "cluster replicate %1$s %2$s --master-id %1$s --yes".formatted(name(promoted), name(newer));
-        assertThat(commands.execute(replicate.split(" "))).isEqualTo(1);
-        assertThat(commands.said()).contains("from its old master", "--lose-writes");
-        commands.execute("cluster", "failover", name(newer), name(newer), "--takeover", "--dry-run");
-        assertThat(commands.said()).containsPattern(name(promoted) + " \\S+ does not learn that " + name(newer));
-        assertThat(newer.ask("GET", "late")).isEqualTo("1");
-        assertThat(commands.execute((replicate + " --lose-writes").split(" ")))
-                .as(commands.said())
-                .isZero();
-    }
-
-    @Test
-    void aTakeoverByTheOlderReplicaNeedsConsentBeforeItWipesTheNewerOne() {
-        TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
-        RedisProcess older = group.server(1);
-        RedisProcess newer = group.server(2);
-        commands.execute("cluster", "check", name(group.server(0)));
-        older.ask("CONFIG", "SET", "masterauth", "wrong");
-        older.ask("CLIENT", "KILL", "TYPE", "master");
-        group.server(0).ask("SET", "late", "1");
-        Await.until("the write has arrived", () -> newer.ask("GET", "late").equals("1"));
-        group.server(0).kill();
-        older.ask("CONFIG", "SET", "masterauth", "");
-
-        String failover = "cluster failover %1$s %1$s --takeover --yes".formatted(name(older));
-        assertThat(commands.execute(failover.split(" "))).isEqualTo(1);
-
-        assertThat(commands.said()).contains(name(newer) + " has ", "--lose-writes");
-        assertThat(newer.ask("GET", "late")).isEqualTo("1");
-        assertThat(commands.execute((failover + " --lose-writes").split(" ")))
-                .as(commands.said())
-                .isZero();
-    }
-
-    @Test
     void aMaintenanceAsksBeforeItGoesOnWithAServerWhoseDiskHasFailed() {
         TestDeployment pair = keep(TestDeployment.replicated(TestServer.REDIS_6_2, 1));
         RedisProcess replica = pair.server(1);

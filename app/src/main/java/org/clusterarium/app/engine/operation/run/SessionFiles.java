@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.operation.run;
 import java.io.IOException;
 import java.util.List;
 import org.clusterarium.app.engine.monitor.poll.SessionAccess;
+import org.clusterarium.app.engine.operation.run.StoredFactsReader.AbsentReplicas;
 import org.clusterarium.app.engine.storage.KnownServers;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
@@ -24,9 +25,11 @@ record SessionFiles(SessionAccess session, OperationJournals journals) {
         if (isLab()) {
             return survey;
         }
-        List<OpenJournal> open =
-                isOperating ? List.of() : openJournals(survey.picture().topology());
-        return survey.with(new StoredFacts(open, isOperating ? List.of() : missingReplicas(survey)));
+        return survey.with(
+                isOperating
+                        ? StoredFacts.NONE
+                        : absentReplicas(survey)
+                                .with(openJournals(survey.picture().topology())));
     }
 
     /** Updates the stored facts after an operation has finished: forgets the replicas that it detached. */
@@ -45,21 +48,22 @@ record SessionFiles(SessionAccess session, OperationJournals journals) {
         }
     }
 
-    private List<String> missingReplicas(ClusterSurvey survey) {
+    private AbsentReplicas absentReplicas(ClusterSurvey survey) {
         ClusterTopology nodes = survey.picture().topology();
         if (nodes.has(Capability.BUS)) {
-            return List.of();
+            return AbsentReplicas.NONE;
         }
         List<NodeAddress> answering = nodes.nodes().stream()
                 .filter(node -> survey.observation().facts().containsKey(node.id()))
                 .map(node -> session.guide().routes().reachable(node.id(), node.address()))
                 .toList();
-        boolean hasMaster = nodes.masters().stream()
-                .anyMatch(node -> survey.observation().facts().containsKey(node.id()));
-        StoredFactsReader.AbsentReplicas absent = reader().absentReplicas(
-                        answering, hasMaster, !session.guide().sentinels().isEmpty());
+        long masters = nodes.masters().stream()
+                .filter(node -> survey.observation().facts().containsKey(node.id()))
+                .count();
+        AbsentReplicas absent = reader().absentReplicas(
+                        answering, masters, !session.guide().sentinels().isEmpty());
         session.guide().alsoPoll(absent.cutOff());
-        return absent.silent();
+        return absent;
     }
 
     private StoredFactsReader reader() {

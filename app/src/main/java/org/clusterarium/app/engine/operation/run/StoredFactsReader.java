@@ -17,6 +17,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.StoredFacts;
 import org.clusterarium.model.plan.StoredFacts.OpenJournal;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -33,8 +34,16 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
      *
      * @param cutOff replicas that answer and still follow one of the servers found, or a silent one; also the successor of a missing master
      * @param silent {@code host:port} of those that do not answer, or were gone for too long to be given the password
+     * @param masters {@code host:port} of those that are masters beside the one found, such as an old master that has started again
      */
-    public record AbsentReplicas(List<NodeAddress> cutOff, List<String> silent) {}
+    public record AbsentReplicas(List<NodeAddress> cutOff, List<String> silent, List<String> masters) {
+        public static final AbsentReplicas NONE = new AbsentReplicas(List.of(), List.of(), List.of());
+
+        /** These facts, together with the unfinished operations. */
+        public StoredFacts with(List<OpenJournal> operations) {
+            return new StoredFacts(operations, silent, masters);
+        }
+    }
 
     /**
      * Returns the unfinished operations on these nodes.
@@ -51,11 +60,11 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
      * Probes the replicas that no master lists any more, and stores which servers belong together now. For servers outside a cluster only.
      *
      * @param answering the reachable addresses of the servers that were found
-     * @param hasMaster whether one of them is a master. If none is, a known server that is a master now is probably the successor
+     * @param masters how many of them are masters. If none is, a known server that is a master now is probably the successor
      * @param hasSentinels whether Sentinels watch the servers. They detect missing replicas themselves
      */
-    public AbsentReplicas absentReplicas(Collection<NodeAddress> answering, boolean hasMaster, boolean hasSentinels) {
-        AbsentReplicas absent = new AbsentReplicas(new ArrayList<>(), new ArrayList<>());
+    public AbsentReplicas absentReplicas(Collection<NodeAddress> answering, long masters, boolean hasSentinels) {
+        AbsentReplicas absent = new AbsentReplicas(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         Set<String> found =
                 answering.stream().map(NodeAddress::hostAndPort).collect(Collectors.toCollection(LinkedHashSet::new));
         if (found.isEmpty()) {
@@ -66,17 +75,22 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
             known.companions(found).forEach(server -> probe(server, others, absent.silent()));
             others.forEach((server, info) -> {
                 // the replica of a dead master can have its last writes
-                if (follows(info, found) || follows(info, absent.silent()) || info.master() && !hasMaster) {
+                if (follows(info, found) || follows(info, absent.silent()) || info.master() && masters == 0) {
                     absent.cutOff().add(server);
+                } else if (info.master()) {
+                    absent.masters().add(server.hostAndPort());
                 } else {
-                    // it is now a master, or follows another master
+                    // it follows another master
                     known.forget(server.hostAndPort());
                 }
             });
             absent.silent().removeAll(known.replaced(found, absent.silent()));
         }
         absent.cutOff().forEach(server -> found.add(server.hostAndPort()));
-        known.note(found);
+        // several masters may belong to different deployments
+        if (masters <= 1) {
+            known.note(found);
+        }
         return absent;
     }
 

@@ -1,0 +1,150 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Outside a cluster, a change of roles leaves servers that no other lists. The commands remember them from an earlier check. */
+@Tag("slow")
+class UnlistedServersTest {
+    @TempDir
+    private Path folder;
+
+    private Commands commands;
+    private final List<AutoCloseable> started = new ArrayList<>();
+
+    @BeforeEach
+    void useFoldersOfTheTest() {
+        commands = new Commands(folder);
+    }
+
+    @AfterEach
+    void end() throws Exception {
+        for (AutoCloseable one : started) {
+            one.close();
+        }
+    }
+
+    @Test
+    void theOtherReplicaOfADeadMasterIsStillFoundAndKeepsItsNewerWrites() {
+        TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
+        RedisProcess promoted = group.server(1);
+        RedisProcess newer = group.server(2);
+        commands.execute("cluster", "check", name(group.server(0)));
+        promoted.ask("REPLICAOF", "NO", "ONE");
+        group.server(0).ask("SET", "late", "1");
+        Await.until("the write has arrived", () -> newer.ask("GET", "late").equals("1"));
+        group.server(0).kill();
+        promoted.ask("SET", "since", "x".repeat(1_000));
+
+        for (RedisProcess seed : List.of(promoted, newer)) {
+            commands.execute("cluster", "check", name(seed));
+            assertThat(commands.said())
+                    .contains("Replica " + name(newer) + " is not connected")
+                    .doesNotContain("know nothing of each other", "There is no master");
+        }
+
+        String replicate = "cluster replicate %1$s %2$s --master-id %1$s --yes".formatted(name(promoted), name(newer));
+        assertThat(commands.execute(replicate.split(" "))).isEqualTo(1);
+        assertThat(commands.said()).contains("from its old master", "--lose-writes");
+        commands.execute("cluster", "failover", name(newer), name(newer), "--takeover", "--dry-run");
+        assertThat(commands.said()).containsPattern(name(promoted) + " \\S+ does not learn that " + name(newer));
+        assertThat(newer.ask("GET", "late")).isEqualTo("1");
+        assertThat(commands.execute((replicate + " --lose-writes").split(" ")))
+                .as(commands.said())
+                .isZero();
+    }
+
+    @Test
+    void aTakeoverByTheOlderReplicaNeedsConsentBeforeItWipesTheNewerOne() {
+        TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
+        RedisProcess older = group.server(1);
+        RedisProcess newer = group.server(2);
+        commands.execute("cluster", "check", name(group.server(0)));
+        older.ask("CONFIG", "SET", "masterauth", "wrong");
+        older.ask("CLIENT", "KILL", "TYPE", "master");
+        group.server(0).ask("SET", "late", "1");
+        Await.until("the write has arrived", () -> newer.ask("GET", "late").equals("1"));
+        group.server(0).kill();
+        older.ask("CONFIG", "SET", "masterauth", "");
+
+        String failover = "cluster failover %1$s %1$s --takeover --yes".formatted(name(older));
+        assertThat(commands.execute(failover.split(" "))).isEqualTo(1);
+
+        assertThat(commands.said()).contains(name(newer) + " has ", "--lose-writes");
+        assertThat(newer.ask("GET", "late")).isEqualTo("1");
+        assertThat(commands.execute((failover + " --lose-writes").split(" ")))
+                .as(commands.said())
+                .isZero();
+    }
+
+    @Test
+    void anOldMasterThatStartsAgainIsReportedFromBothSidesUntilItFollows() {
+        TestDeployment pair = keep(TestDeployment.replicated(TestServer.REDIS_7, 1));
+        RedisProcess old = pair.server(0);
+        RedisProcess promoted = pair.server(1);
+        commands.execute("cluster", "check", name(old));
+        old.kill();
+        promoted.ask("REPLICAOF", "NO", "ONE");
+        old.startAgain();
+
+        commands.execute("cluster", "check", name(promoted));
+        assertThat(commands.said()).contains("Server " + name(old) + " is a master, too");
+        commands.execute("cluster", "check", name(promoted), name(old));
+        commands.execute("cluster", "check", name(old));
+        assertThat(commands.said()).contains("Server " + name(promoted) + " is a master, too");
+
+        old.ask("REPLICAOF", "127.0.0.1", String.valueOf(promoted.address().port()));
+        commands.execute("cluster", "check", name(promoted));
+        assertThat(commands.said()).contains(name(old)).doesNotContain("is a master, too");
+    }
+
+    @Test
+    void mastersThatWereOnlyCheckedTogetherAreNotRememberedAsOneDeployment() {
+        RedisProcess one = keep(RedisProcess.start());
+        RedisProcess other = keep(RedisProcess.start());
+        commands.execute("cluster", "check", name(one), name(other));
+
+        commands.execute("cluster", "check", name(one));
+
+        assertThat(commands.said()).contains(name(one)).doesNotContain(name(other));
+    }
+
+    @Test
+    void aReplicaThatASavedPlanHasRemovedIsNotReported() {
+        TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
+        String master = name(group.server(0));
+        String removed = name(group.server(2));
+        String plan = folder.resolve("plan.json").toString();
+        commands.execute("cluster", "check", master);
+        commands.execute("cluster", "del-node", master, removed, "--dry-run", "--save", plan);
+        assertThat(commands.execute("cluster", "apply", plan, master, "--yes"))
+                .as(commands.said())
+                .isZero();
+
+        commands.execute("cluster", "check", master);
+
+        assertThat(commands.said()).contains(master).doesNotContain(removed);
+    }
+
+    private <T extends AutoCloseable> T keep(T servers) {
+        started.add(servers);
+        return servers;
+    }
+
+    private static String name(RedisProcess server) {
+        return server.address().hostAndPort();
+    }
+}
