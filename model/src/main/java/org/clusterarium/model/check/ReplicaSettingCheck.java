@@ -44,7 +44,7 @@ public final class ReplicaSettingCheck {
         return check.findings;
     }
 
-    /** Checks that each server of a shard could log in to each other one. After failovers, any of them may be the master. */
+    /** Checks that each server of a shard, which begins with its master, could log in to each other one. After failovers, any of them may be the master. */
     private void checkLogins(List<NodeId> shard) {
         for (NodeId node : shard) {
             ReplicaLogin login = ReplicaLogin.of(observation.settingsOf(node));
@@ -52,7 +52,9 @@ public final class ReplicaSettingCheck {
                     .filter(other ->
                             !other.equals(node) && login.isRefusedBy(ReplicaLogin.of(observation.settingsOf(other))))
                     .toList();
-            if (!refusing.isEmpty()) {
+            // a working login would let the sync delete the last copy of the keys
+            boolean hasLastCopy = observation.factsOf(node).hasKeysMissingOn(observation.factsOf(shard.getFirst()));
+            if (!refusing.isEmpty() && !hasLastCopy) {
                 findings.add(new ReplicationFinding.ReplicaLoginRefused(node, refusing));
             }
         }

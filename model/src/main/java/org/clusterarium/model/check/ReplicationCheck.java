@@ -63,11 +63,7 @@ public final class ReplicationCheck {
                 if (!isLost(master, merged)) {
                     boolean isCopying = own.isSyncing() && !isTooOld && hasSyncingReplica(master, facts, merged);
                     findings.add(linkDownFinding(replica.id(), master, observation, isCopying));
-                } else if (!merged.has(Capability.BUS)
-                        && (merged.node(master).filter(ClusterNode::isReplica).isPresent()
-                                || merged.masters().stream()
-                                        .anyMatch(other -> own.isLeftBehindBy(observation.factsOf(other.id()))))) {
-                    // no failover mends a chain whose middle is lost, or a replica that an earlier one has missed
+                } else if (isBeyondFailover(own, master, observation, merged)) {
                     findings.add(new ReplicationFinding.ReplicaLinkDown(replica.id(), master));
                 }
             } else if (masterOrUnknown.lacksAckOf(replica.address())
@@ -93,6 +89,15 @@ public final class ReplicationCheck {
             findings.add(new ReplicationFinding.ReplicationLoop(merged.replicationLoop()));
         }
         return findings;
+    }
+
+    /** Outside a cluster, no failover mends a chain whose middle is lost, or a replica that an earlier failover has missed. */
+    private static boolean isBeyondFailover(
+            ServerState replica, NodeId lostMaster, ClusterObservation observation, ClusterTopology merged) {
+        return !merged.has(Capability.BUS)
+                && (merged.node(lostMaster).filter(ClusterNode::isReplica).isPresent()
+                        || merged.masters().stream()
+                                .anyMatch(other -> replica.isLeftBehindBy(observation.factsOf(other.id()))));
     }
 
     /**

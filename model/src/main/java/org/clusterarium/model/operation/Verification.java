@@ -48,6 +48,7 @@ public record Verification(Outcome outcome, Reason what) {
             case CHECKED_KEYS -> doubtsKeys() || what.what() == PlanObstacle.CHECK_UNANSWERED;
             case CHECKED_REPLICAS -> isWorthRepeating() || what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
             case CHECKED_VIEWS -> what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
+            case CHECKED_ROLES -> what.what() == PlanObstacle.REPLICA_NOT_MOVED;
             default -> false;
         };
     }

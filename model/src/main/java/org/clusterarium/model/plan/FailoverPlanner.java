@@ -78,7 +78,7 @@ public final class FailoverPlanner {
 
     /**
      * Returns the best replica to promote: the one with the highest replication offset. Replicas without a link to a running master are excluded. Replicas flagged
-     * nofailover can be promoted manually, but others are preferred. One with the keys of another shard comes last.
+     * nofailover, or with the priority 0, can be promoted manually, but others are preferred. One with the keys of another shard comes last.
      */
     static Optional<ClusterNode> best(ClusterPicture picture, ClusterNode master, Predicate<ClusterNode> filter) {
         Optional<SentinelFailover> watched = SentinelFailover.of(picture, master);
@@ -96,9 +96,16 @@ public final class FailoverPlanner {
                         !master.isUsable() || picture.factsOf(replica.id()).masterLinkUp())
                 .filter(filter)
                 .max(Comparator.comparing((ClusterNode replica) -> !picture.hasOtherShard(replica.id()))
-                        .thenComparing(replica -> !replica.has(NodeFlag.NOFAILOVER))
+                        .thenComparing(replica -> isWelcome(picture, replica))
                         .thenComparing(replica -> picture.factsOf(replica.id()).replicationOffset())
                         .thenComparing(ClusterNode::id, Comparator.reverseOrder()));
+    }
+
+    /** A cluster ignores {@code replica-priority}. Without Sentinels nothing reads it, but 0 still says that the operator wants another master. */
+    private static boolean isWelcome(ClusterPicture picture, ClusterNode replica) {
+        return picture.topology().has(Capability.BUS)
+                ? !replica.has(NodeFlag.NOFAILOVER)
+                : picture.watching().priorityOf(replica.id()) > 0;
     }
 
     private static ClusterNode chosen(ClusterPicture picture, ClusterNode master, NodeId id) {

@@ -44,7 +44,7 @@ public enum PlanObstacle {
             "{0} does not answer, but the cluster has not marked it as failed yet. Wait for cluster-node-timeout"),
     NOT_ITS_REPLICA("Not a replica of {0}: {1}"),
     LINK_DOWN(
-            "The replica is not connected to its master, so they cannot agree on a failover: {0}. Wait for the sync, or stop a master that has lost its keys"),
+            "The replica is not connected to its master, so they cannot agree on a failover: {0}. If the master has lost its keys, stop it before a sync deletes the copy. Otherwise wait for the sync"),
     NO_MAJORITY(
             "Only {0} of {1} masters can vote, which is not a majority. The replica could only take over without a vote"),
     ALREADY_MEMBER("The node is already in the cluster: {0}"),
@@ -135,7 +135,7 @@ public enum PlanObstacle {
             "{0} already belongs to a cluster. If that is another one, remove it there first. If it no longer exists, send CLUSTER RESET to {0}"),
     SEVERAL_CLUSTERS("These nodes belong to different clusters: {0}. Name nodes of one cluster only"),
     HAS_SLOTS("{0} is not empty, because it owns slots. CLUSTER RESET removes them"),
-    NOT_EMPTY("{0} is not empty (keys: {1}). Only an empty server can join"),
+    NOT_EMPTY("{0} is not empty (keys: {1}). Only an empty server can join. FLUSHALL there would delete its keys"),
 
     // how a cluster differs from the one that a plan was made for
     OTHER_CLUSTER("none of the nodes is known, so this is another cluster"),
@@ -409,7 +409,7 @@ public enum PlanObstacle {
     NOT_PINNED(
             "{0} did not answer, and may follow the receiver when it returns. A failover during that sync can lose all keys there"),
     FOLLOWS_RECEIVER("{0} now follows the receiver. Until its sync ends, a failover can lose all keys there"),
-    REPLICA_NOT_MOVED("{0} was down, and did not become a replica of {1}"),
+    REPLICA_NOT_MOVED("{0} gave no usable answer, and did not become a replica of {1}"),
     SERVED_HALF_MOVED("{0} took over half-moved slots. Writes to them may be lost, and deleted keys may be back"),
     KEYS_UNCONFIRMED("{0} did not confirm some keys in time. If clients deleted them meanwhile, they may be back"),
     IMPORT_MAY_WAKE(

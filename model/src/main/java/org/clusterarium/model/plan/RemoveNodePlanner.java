@@ -8,10 +8,13 @@ import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * Takes a node out of the cluster: its slots go to the other masters, its replicas to those that need them most, and all nodes forget it within the one-minute ban.
@@ -90,6 +93,14 @@ public final class RemoveNodePlanner {
                 .ifPresent(name -> SentinelPlanner.forgetReplica(picture, name, dead.address())
                         .forEach(plan::add));
         return plan.add(new PlanStep.Forget(dead.id(), List.of())).build();
+    }
+
+    /** As {@link #forget(ClusterPicture, ClusterNode)}, for a server of which only the address is remembered. */
+    public static Plan forget(ClusterPicture picture, NodeAddress gone) {
+        return forget(
+                picture,
+                ClusterNode.of(
+                        AddressId.of(gone), gone.withoutBus(), NodeFlag.REPLICA, Optional.empty(), SlotSet.EMPTY));
     }
 
     /** Plans a removal outside a cluster, where only replicas can leave. Sentinels would reattach a running one, so they are reset after it has shut down. */

@@ -28,7 +28,9 @@ public enum Harm {
             when successor.refusesWrites() && hasUsableMaster(successor.replica(), before) -> Optional.of(STOP_WRITES);
             case Risk.SuccessorCannotSave(var replica)
             when hasUsableMaster(replica, before) -> Optional.of(STOP_WRITES);
-            case Risk.KeysMissing _, Risk.NewerWritesDropped _ -> Optional.of(LOSE_WRITES);
+            case Risk.KeysMissing _, Risk.NewerWritesDropped _, Risk.EarlierSuccessor _ -> Optional.of(LOSE_WRITES);
+            // an old master has keys as a rule, but more than the new one suggests that the user has mixed them up
+            case Risk.KeysDropped drop when drop.keys() > drop.mastersKeys() -> Optional.of(LOSE_WRITES);
             // outside a cluster, the plan itself tells the newer replica to follow
             case Risk.StaleSuccessor _ when !before.has(Capability.BUS) -> Optional.of(LOSE_WRITES);
             case Risk.Setting set when isOfMemory(set.effect()) -> Optional.of(EVICT);

@@ -160,6 +160,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record TwoMasters(NodeId old, NodeId replica) implements Risk {}
 
+    /** Outside a cluster, another server has already taken over from the same master. It answers, and stays a master beside the replica. */
+    @WireName("EarlierSuccessor")
+    @Rated(Level.HIGH)
+    record EarlierSuccessor(NodeId successor, NodeId replica) implements Risk {}
+
     /**
      * The node may be unable to replicate from its new master, because it may not be able to read the data of that master's version.
      *

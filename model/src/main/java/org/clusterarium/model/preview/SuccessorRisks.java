@@ -48,7 +48,7 @@ record SuccessorRisks(ClusterPicture picture, NodeId master, NodeId replica) {
             long seconds = picture.factsOf(replica).syncStatistics().linkDownSeconds();
             risks.add(new Risk.CutOffSuccessor(replica, master, seconds));
         }
-        earlierSuccessors().forEach(other -> risks.add(new Risk.TwoMasters(other, replica)));
+        earlierSuccessors().forEach(other -> risks.add(new Risk.EarlierSuccessor(other, replica)));
         newerReplica().ifPresent(newer -> risks.add(new Risk.StaleSuccessor(replica, newer, lead(newer))));
         return risks;
     }

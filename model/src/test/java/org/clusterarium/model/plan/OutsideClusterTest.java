@@ -28,6 +28,7 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.ClusterPicture.Watching;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
@@ -39,6 +40,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,18 @@ class OutsideClusterTest {
         assertThat(after.replicasOf(id(2))).hasSize(2);
         assertThat(UndoPlanner.undo(plan, SERVERS).plan().steps())
                 .containsExactly(new PlanStep.Failover(MASTER, id(2), FailoverMode.ORDERLY));
+    }
+
+    @Test
+    void aReplicaWithPriorityZeroTakesOverOnlyIfItIsNamed() {
+        ClusterPicture picture = PICTURE.with(new Watching(SentinelReports.EMPTY, Map.of(id(2), 0)));
+
+        assertThat(FailoverPlanner.plan(picture, new FailoverRequest(MASTER, Optional.empty(), false))
+                        .steps())
+                .startsWith(new PlanStep.Failover(id(1), MASTER, FailoverMode.ORDERLY));
+        assertThat(FailoverPlanner.plan(picture, new FailoverRequest(MASTER, Optional.of(id(2)), false))
+                        .steps())
+                .startsWith(new PlanStep.Failover(id(2), MASTER, FailoverMode.ORDERLY));
     }
 
     @Test

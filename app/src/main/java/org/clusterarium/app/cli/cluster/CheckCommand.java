@@ -187,7 +187,6 @@ public final class CheckCommand extends ServerCommand {
             long keys = 0;
             int counted = 0;
             for (ClusterNode master : topology.masters()) {
-                List<ClusterNode> replicas = topology.replicasOf(master.id());
                 OptionalLong own = keys(master);
                 keys += own.orElse(0);
                 counted += own.isPresent() ? 1 : 0;
@@ -201,8 +200,7 @@ public final class CheckCommand extends ServerCommand {
                 if (!master.slots().isEmpty()) {
                     console.println("  slots " + ranges(master));
                 }
-                replicas.forEach(replica -> console.println(
-                        "  replica " + replica.name() + " (" + replica.id().shortForm() + "...)"));
+                printReplicas(console, master, "  ");
             }
             if (counted > 0) {
                 String total = keys + " keys in " + Counted.of(counted, "master") + ".";
@@ -211,6 +209,15 @@ public final class CheckCommand extends ServerCommand {
             printDenied(console);
             if (topology.has(Capability.SLOTS) && areKeysCounted()) {
                 console.printf("%.2f keys per slot on average.%n", (double) keys / HashSlot.COUNT);
+            }
+        }
+
+        /** Prints the replicas of a replica below it, with a deeper indent. */
+        private void printReplicas(Console console, ClusterNode followed, String indent) {
+            for (ClusterNode replica : topology.replicasOf(followed.id())) {
+                console.println(indent + "replica " + replica.name() + " ("
+                        + replica.id().shortForm() + "...)");
+                printReplicas(console, replica, indent + "  ");
             }
         }
 

@@ -9,10 +9,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.operation.run.ConfigurationChange;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
+import org.clusterarium.app.engine.operation.run.StoredFactsReader.AbsentReplicas;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -78,7 +80,7 @@ public final class NodeCommands {
         @Option(
                 names = "--discard-keys",
                 description =
-                        "With --replica, delete the keys of a server that lost its nodes.conf, even if the cluster lacks some of them.")
+                        "With --replica, delete the keys of a cluster node that lost its nodes.conf, even if the cluster lacks some of them.")
         private boolean discard;
 
         @Override
@@ -158,6 +160,9 @@ public final class NodeCommands {
         @Option(names = "--shutdown", description = "Stop its process at the end.")
         private boolean shutdown;
 
+        /** Whether no server lists the one to remove, so that only this program has to forget it. */
+        private boolean isOnlyRemembered;
+
         @Override
         protected ConnectionRequest servers() {
             return request(seedsBeforeNode(words));
@@ -170,35 +175,44 @@ public final class NodeCommands {
 
         @Override
         protected PreviewedPlan plan(Surveyed cluster) {
+            String named = words.getLast();
+            AbsentReplicas absent = cluster.session().absentReplicas(environment.knownServers());
+            isOnlyRemembered =
+                    absent.silent().contains(named) || absent.masters().contains(named);
+            if (isOnlyRemembered) {
+                return cluster.with(RemoveNodePlanner.forget(cluster.picture(), address(named)));
+            }
             return cluster.with(RemoveNodePlanner.plan(
-                    cluster.picture(), new RemoveNodeRequest(cluster.node(words.getLast()), measure, hard, shutdown)));
+                    cluster.picture(), new RemoveNodeRequest(cluster.node(named), measure, hard, shutdown)));
         }
 
         @Override
         protected int perform(Session session, PreviewedPlan planned) throws IOException {
             int exit = super.perform(session, planned);
             if (exit == 0 && !dryRun) {
-                dropSeed(session, planned.survey().picture().topology());
+                dropSeed(session, planned);
             }
             return exit;
         }
 
-        private void dropSeed(Session session, ClusterTopology before) {
-            ClusterNode removed =
-                    before.node(session.node(words.getLast(), before)).orElseThrow();
+        private void dropSeed(Session session, PreviewedPlan planned) {
+            ClusterTopology before = planned.survey().picture().topology();
             Function<ClusterNode, NodeAddress> reachable = node -> session.gateway()
                     .routes()
                     .reachable(node.id(), node.address())
                     .withoutBus();
+            NodeAddress removed = isOnlyRemembered
+                    ? address(words.getLast()).withoutBus()
+                    : reachable.apply(
+                            before.node(session.node(words.getLast(), before)).orElseThrow());
             List<NodeAddress> remaining = before.nodes().stream()
-                    .filter(node -> node.isUsable() && !node.equals(removed))
+                    .filter(ClusterNode::isUsable)
                     .map(reachable)
+                    .filter(address -> !address.equals(removed))
                     .toList();
             try {
                 environment.dropSeed(
-                        reachable.apply(removed),
-                        remaining,
-                        environment.settings(servers()).ssh());
+                        removed, remaining, environment.settings(servers()).ssh());
             } catch (IOException e) {
                 console.warn("the node is removed, but a saved connection still names it: " + Failures.message(e));
             }
@@ -210,8 +224,17 @@ public final class NodeCommands {
         @Override
         protected Session open(ConnectionRequest request) throws IOException {
             Session session = super.open(request);
-            return session.with(session.absentReplicas(environment.knownServers()));
+            AbsentReplicas absent = session.absentReplicas(environment.knownServers());
+            // such a master may have been separated on purpose, so it takes part only if the user names it
+            List<NodeAddress> named = absent.masters().stream()
+                    .filter(namedServers()::contains)
+                    .map(this::address)
+                    .toList();
+            return named.isEmpty() ? session.with(absent) : session.with(absent).with(named);
         }
+
+        /** The servers whose roles the command line names, as typed. */
+        abstract List<String> namedServers();
     }
 
     /** {@code cluster replicate}. */
@@ -234,6 +257,11 @@ public final class NodeCommands {
         @Override
         protected ConnectionRequest servers() {
             return request(seedsBeforeNode(words));
+        }
+
+        @Override
+        List<String> namedServers() {
+            return Stream.concat(Stream.of(words.getLast()), master.stream()).toList();
         }
 
         @Override
@@ -267,6 +295,11 @@ public final class NodeCommands {
         @Override
         protected ConnectionRequest servers() {
             return request(seedsBeforeNode(words));
+        }
+
+        @Override
+        List<String> namedServers() {
+            return List.of(words.getLast());
         }
 
         @Override

@@ -145,7 +145,7 @@ public record PreviewedPlan(
                         "writes",
                         "its ACL lets no user write");
             case Risk.SuccessorCannotSave _ -> refused("--stop-writes", PlanObstacle.SAID, words.risk(risk));
-            case Risk.NewerWritesDropped _, Risk.StaleSuccessor _ ->
+            case Risk.NewerWritesDropped _, Risk.StaleSuccessor _, Risk.EarlierSuccessor _, Risk.KeysDropped _ ->
                 refused("--lose-writes", PlanObstacle.SAID, words.risk(risk));
             case Risk.KeysMissing lack ->
                 refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());

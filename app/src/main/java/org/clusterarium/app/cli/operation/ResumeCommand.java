@@ -145,13 +145,16 @@ public final class ResumeCommand extends ServerCommand {
                 run.setPace(pace.pace);
             }
             if (leaves()) {
-                return leave(run, run.settle(views));
+                return leave(run, run.settle(views, () -> session.refresh().views()));
             }
             warnAboutOlderShards(run.state());
             return withLeaveHint(
                     names,
                     () -> rollsBack
-                            ? rollBack(session, run, run.settle(views))
+                            ? rollBack(
+                                    session,
+                                    run,
+                                    run.settle(views, () -> session.refresh().views()))
                             : report.follow(
                                     session,
                                     run,

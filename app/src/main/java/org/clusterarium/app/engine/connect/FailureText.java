@@ -106,6 +106,7 @@ public final class FailureText {
             case NO_ANSWER -> "no answer in time";
             case UNKNOWN_HOST -> "unknown host name";
             case TLS_NOT_SPOKEN -> "the server does not speak TLS";
+            case PASSWORD_NOT_WANTED -> "the server has no password";
             default ->
                 deepest instanceof IOException && Failures.message(deepest).equals("Connection reset by peer")
                         ? "connection reset"

@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.operation;
 
 import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -15,6 +16,13 @@ public final class ServerRole {
     /** Whether a server is a replica of this master, by what it says of itself. */
     public static boolean follows(NodeInfo server, NodeAddress master) {
         return !server.master() && server.masterAddress().hostAndPort().equals(master.hostAndPort());
+    }
+
+    /** Whether a server runs FAILOVER, and so holds back writes. False for versions without that command. */
+    public static boolean isFailingOver(InfoReply server) {
+        return server.text("master_failover_state")
+                .filter(state -> !state.equals("no-failover"))
+                .isPresent();
     }
 
     /** The commands that make a server a replica of this master. Send them in order; the first reply shows whether it worked. */

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outside a cluster, a change of roles leaves servers that no other lists. The commands remember them from an earlier check. */
 @Tag("slow")
@@ -60,7 +62,11 @@ class UnlistedServersTest {
         assertThat(commands.execute(replicate.split(" "))).isEqualTo(1);
         assertThat(commands.said()).contains("from its old master", "--lose-writes");
         commands.execute("cluster", "failover", name(newer), name(newer), "--takeover", "--dry-run");
-        assertThat(commands.said()).containsPattern(name(promoted) + " \\S+ does not learn that " + name(newer));
+        assertThat(commands.said()).containsPattern(name(promoted) + " \\S+ has already taken over");
+        assertThat(commands.execute("cluster", "failover", name(newer), name(newer), "--yes"))
+                .isOne();
+        assertThat(commands.said()).contains("has already taken over", "--lose-writes");
+        assertThat(newer.ask("INFO", "replication")).contains("role:slave");
         assertThat(newer.ask("GET", "late")).isEqualTo("1");
         assertThat(commands.execute((replicate + " --lose-writes").split(" ")))
                 .as(commands.said())
@@ -137,6 +143,66 @@ class UnlistedServersTest {
         commands.execute("cluster", "check", master);
 
         assertThat(commands.said()).contains(master).doesNotContain(removed);
+    }
+
+    @Test
+    void aSecondMasterCanBeNamedAndKeepsItsLargerDataUntilTheUserConsents() {
+        TestDeployment pair = keep(TestDeployment.replicated(TestServer.REDIS_7, 1));
+        RedisProcess old = pair.server(0);
+        RedisProcess promoted = pair.server(1);
+        commands.execute("cluster", "check", name(old));
+        promoted.ask("REPLICAOF", "NO", "ONE");
+        old.ask("SET", "old", "1");
+        promoted.ask("MSET", "a", "1", "b", "2", "c", "3");
+
+        String replicate = "cluster replicate %1$s %2$s --master-id %1$s --yes".formatted(name(old), name(promoted));
+        assertThat(commands.execute(replicate.split(" "))).isOne();
+
+        assertThat(commands.said()).contains("replace those of " + name(promoted), "--lose-writes");
+        assertThat(promoted.ask("GET", "a")).isEqualTo("1");
+        assertThat(commands.execute(
+                        "cluster", "replicate", name(old), name(old), "--master-id", name(promoted), "--yes"))
+                .as(commands.said())
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void removingAServerThatIsOnlyRememberedEndsItsWarning(boolean isDead) {
+        TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
+        String master = name(group.server(0));
+        RedisProcess gone = group.server(2);
+        commands.execute("cluster", "check", master);
+        if (isDead) {
+            gone.kill();
+        } else {
+            gone.ask("REPLICAOF", "NO", "ONE");
+        }
+        Await.until(
+                "the master has dropped it", () -> group.server(0).ask("INFO").contains("connected_slaves:1"));
+        commands.execute("cluster", "check", master);
+        assertThat(commands.said()).contains("Server " + name(gone) + " is ", "cluster remove-node");
+
+        assertThat(commands.execute("cluster", "remove-node", master, name(gone), "--yes"))
+                .as(commands.said())
+                .isZero();
+
+        commands.execute("cluster", "check", master);
+        assertThat(commands.said()).contains(master).doesNotContain(name(gone));
+    }
+
+    @Test
+    void theCheckListsTheReplicaOfAReplica() {
+        TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
+        RedisProcess middle = group.server(1);
+        group.server(2)
+                .ask("REPLICAOF", "127.0.0.1", String.valueOf(middle.address().port()));
+        Await.until("the chain stands", () -> middle.ask("INFO").contains("state=online"));
+
+        commands.execute("cluster", "check", name(group.server(0)));
+
+        assertThat(commands.said())
+                .containsSubsequence("  replica " + name(middle), "    replica " + name(group.server(2)));
     }
 
     private <T extends AutoCloseable> T keep(T servers) {

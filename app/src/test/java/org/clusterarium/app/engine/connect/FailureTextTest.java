@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.ConnectException;
 import java.net.SocketException;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.junit.jupiter.api.Test;
 
@@ -17,5 +19,11 @@ class FailureTextTest {
                 .isEqualTo(TroubleKind.NO_ROUTE);
         assertThat(FailureText.kind(new SocketException("Connection reset"))).isEqualTo(TroubleKind.LOST);
         assertThat(FailureText.kind(new ConnectException("Connection refused"))).isEqualTo(TroubleKind.REFUSED);
+    }
+
+    @Test
+    void aServerWithoutAPasswordIsToldInWords() {
+        assertThat(FailureText.reply(new TroubleException(TroubleKind.PASSWORD_NOT_WANTED, "")))
+                .isEqualTo(new NodeReply.Unreachable("the server has no password", TroubleKind.PASSWORD_NOT_WANTED));
     }
 }

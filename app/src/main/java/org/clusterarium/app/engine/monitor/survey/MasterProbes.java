@@ -51,8 +51,8 @@ public final class MasterProbes {
     static final Pattern PAUSED = Pattern.compile(
             "(?m)^(?=.* flags=\\S*b)(?!.* cmd=(b[lrz]\\w+|xread\\w*|wait\\w*|migrate|debug|module|shutdown|client|cluster|s?flush\\w*|\\w+\\.\\w+|(?i:vadd|vsim))\\b).* cmd=\\w");
 
-    /** Matches INFO commandstats if CLIENT PAUSE may have been run. Servers before 7.0 count all subcommands of CLIENT as one. */
-    private static final Pattern PAUSED_ONCE = Pattern.compile("(?m)^cmdstat_client(\\|pause)?:");
+    /** Matches INFO commandstats if CLIENT PAUSE may have been run, or FAILOVER, which pauses too. Servers before 7.0 count all subcommands of CLIENT as one. */
+    private static final Pattern PAUSED_ONCE = Pattern.compile("(?m)^cmdstat_(client(\\|pause)?|failover):");
 
     /** Number of samples. Clients write and delete meanwhile, so only a difference that appears in every sample counts. */
     private static final int SAMPLES = 3;

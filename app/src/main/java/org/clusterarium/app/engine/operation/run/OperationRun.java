@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.OperationContext;
@@ -437,17 +438,17 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /**
-     * Cancels the atomic migrations that still run for this operation, before it is rolled back or abandoned. Blocks.
+     * Ends the atomic migrations and failovers that still run for this operation, before it is rolled back or abandoned. Blocks.
      *
      * @param views fresh views
+     * @param askAgain gives newer views, because slots or roles may change before that work ends
      * @return the nodes' views afterwards
      */
-    public List<NodeView> settle(List<NodeView> views) {
+    public List<NodeView> settle(List<NodeView> views, Supplier<List<NodeView>> askAgain) {
         UnfinishedWork work = unfinished(MergedView.of(views));
         Collection<AtomicMove> running = work.runningMoves();
         stillRunning = work.cancel(running);
-        // ask for new views: slots may have moved before the migrations ended
-        return running.isEmpty() ? views : work.views();
+        return work.awaitFailovers() || !running.isEmpty() ? askAgain.get() : views;
     }
 
     /** Continues after the user has finished with the host that was handed over. */

@@ -110,7 +110,7 @@ public final class OperationService implements SessionWork {
             Preflight.require(next, inspection.views());
             stopWaitingForFailover(failed);
             synchronized (controlLock) {
-                failed.abandon(failed.settle(inspection.views()));
+                failed.abandon(failed.settle(inspection.views(), inspection::views));
                 closeIfOver(failed);
             }
         }
@@ -278,7 +278,7 @@ public final class OperationService implements SessionWork {
         return startExclusively(() -> {
             List<NodeView> found = inspection.views();
             try (OperationRun operation = reopen(id, MergedView.of(found), pace)) {
-                List<NodeView> views = operation.settle(found);
+                List<NodeView> views = operation.settle(found, inspection::views);
                 ClusterTopology now = MergedView.of(views);
                 Recovery recovery = operation.recovery(views);
                 if (Rollbacks.reversed(recovery, views).isEmpty()) {
@@ -296,7 +296,7 @@ public final class OperationService implements SessionWork {
         return tasks.submit(() -> {
                     List<NodeView> views = inspection.views();
                     try (OperationRun operation = reopen(id, MergedView.of(views), OperationPace.FULL)) {
-                        operation.abandon(operation.settle(views));
+                        operation.abandon(operation.settle(views, inspection::views));
                         return operation.state();
                     }
                 })

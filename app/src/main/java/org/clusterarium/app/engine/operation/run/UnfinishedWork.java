@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.app.engine.operation.SlotCommands;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -31,24 +32,29 @@ import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.operation.SlotSituation;
 import org.clusterarium.model.operation.Successor;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Finds and cleans up what a stopped operation left on the servers: running atomic migrations, and copied keys. Blocks.
+ * Finds and cleans up what a stopped operation left on the servers: running atomic migrations and failovers, and copied keys. Blocks.
  *
  * @param now each node as it describes itself. A silent node is as others see it, and so has no slot marks
  */
 record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopology now) {
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** Longer than the timeout of our FAILOVER. */
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(12);
+
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The options for resuming. Copies at the target of an open slot count as this operation's own, unless it has met foreign keys or a source has restarted. */
@@ -144,8 +150,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     /** The atomic migrations that still run. They must end before a rollback or before the operation is abandoned, or slots would change owner later. */
     Collection<AtomicMove> runningMoves() {
         Map<NodeId, AtomicMove> running = new TreeMap<>();
-        Stream.of(StepStatus.BEGUN, StepStatus.INTERRUPTED, StepStatus.FAILED)
-                .flatMap(status -> state.steps(status).stream())
+        unfinishedSteps()
                 .flatMap(step -> step.move().stream())
                 .flatMap(move -> Stream.of(MoveDriver.values())
                         .filter(MoveDriver::isAtomic)
@@ -170,6 +175,37 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
             }
         }
         return left;
+    }
+
+    /**
+     * Waits for the masters outside a cluster that still run this operation's FAILOVER. They may yet swap roles, until its timeout. FAILOVER ABORT would be
+     * quicker, but can leave two masters.
+     *
+     * @return whether there were any
+     */
+    boolean awaitFailovers() {
+        List<NodeAddress> running = unfinishedSteps()
+                .flatMap(step -> step.step() instanceof PlanStep.Failover failover && !now.has(Capability.BUS)
+                        ? now.node(failover.master()).stream()
+                        : Stream.empty())
+                .filter(ClusterNode::isUsable)
+                .map(ClusterNode::address)
+                .filter(this::isFailingOver)
+                .toList();
+        long end = System.nanoTime() + TIMEOUT_NANOS;
+        while (running.stream().anyMatch(this::isFailingOver) && System.nanoTime() < end) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+        return !running.isEmpty();
+    }
+
+    private boolean isFailingOver(NodeAddress master) {
+        return ServerRole.isFailingOver(InfoReply.of(gateway.ask(master, NodeCommand.of("INFO", "replication"))));
+    }
+
+    private Stream<OperationStep> unfinishedSteps() {
+        return Stream.of(StepStatus.BEGUN, StepStatus.INTERRUPTED, StepStatus.FAILED)
+                .flatMap(status -> state.steps(status).stream());
     }
 
     private Optional<ServerTask> task(AtomicMove move) {

@@ -17,8 +17,6 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param replies the replies to the {@link #questions}
  */
 record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> replies) {
-    private static final String IDLE = "no-failover";
-
     /** INFO for both servers, then the address of the master from each Sentinel. */
     static List<Question> questions(NodeAddress replica, NodeAddress master, String name, List<NodeAddress> sentinels) {
         NodeCommand where = NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name);
@@ -95,10 +93,7 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
 
     /** Whether the old master has paused writes for a coordinated failover. */
     boolean isMasterFailingOver() {
-        return !InfoReply.of(replies.get(1))
-                .text("master_failover_state")
-                .orElse(IDLE)
-                .equals(IDLE);
+        return ServerRole.isFailingOver(InfoReply.of(replies.get(1)));
     }
 
     /** The changes that the old master has counted since its last save. 0 once it is a replica, because it then counts the writes of its new master. */

@@ -134,7 +134,7 @@ final class PromoteStep implements Step {
             NodeAddress address = context.addressOf(follower.id());
             if (servers.stream()
                     .noneMatch(
-                            one -> one.address().equals(address) && one.reply().answered())) {
+                            one -> one.address().equals(address) && one.info().isPresent())) {
                 io.progress()
                         .doubt(Verification.unverified(PlanObstacle.REPLICA_NOT_MOVED, follower.id(), step.replica()));
             }
@@ -185,7 +185,7 @@ final class PromoteStep implements Step {
 
     private void sendFailover(StepIo io, Server old) {
         if (attempts >= MAX_ATTEMPTS) {
-            if (InfoReply.of(old.reply()).text("master_failover_state").equals(Optional.of("no-failover"))) {
+            if (!ServerRole.isFailingOver(InfoReply.of(old.reply()))) {
                 throw new RefusedException(PlanObstacle.FAILOVER_GIVEN_UP, step.master());
             }
             return;
