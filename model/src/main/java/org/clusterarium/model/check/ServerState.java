@@ -321,6 +321,14 @@ public record ServerState(
         return inherited >= 0 && isLeftBehindBy(successor) ? Math.max(0, replicationOffset() - inherited) : 0;
     }
 
+    /** Whether this master was promoted from the history of the other one, and its stream has grown since. The other one lacks any writes in that part. */
+    public boolean hasOutgrown(ServerState formerMaster) {
+        long inherited = syncStatistics().inheritedOffset();
+        return inherited > formerMaster.syncStatistics().inheritedOffset()
+                && replicationOffset() > inherited
+                && !Collections.disjoint(replicationIds(), formerMaster.replicationIds());
+    }
+
     /** Whether this replica has reported no keys, no link and no writes of a master. One that has never synced reports the offset 0 or 1. */
     public boolean hasNoData() {
         return isEmpty() && replicationOffset() <= 1 && !masterLinkUp();

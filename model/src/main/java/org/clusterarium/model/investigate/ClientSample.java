@@ -16,16 +16,21 @@ import org.clusterarium.model.topology.NodeAddress;
  *
  * @param own id of the connection that took the sample
  * @param accepted connections that the node has accepted since its start; 0 if it does not tell
+ * @param isReplica whether the node also runs the commands of a master
  * @param commands statistics by command name
  */
 public record ClientSample(
-        long own, long accepted, Map<String, CommandStatistics> commands, List<ClientConnection> clients) {
+        long own,
+        long accepted,
+        boolean isReplica,
+        Map<String, CommandStatistics> commands,
+        List<ClientConnection> clients) {
     /** The commands that take a sample, in the order in which {@link #parse} expects their replies. */
     public static final List<NodeCommand> QUESTIONS = List.of(
             NodeCommand.of("CLIENT", "ID"),
             CommandStatistics.QUESTION,
             NodeCommand.of("CLIENT", "LIST"),
-            NodeCommand.of("INFO", "stats"));
+            NodeCommand.of("INFO"));
 
     /** What servers and monitors send, this program among them. Commands with a subcommand count too. */
     private static final Set<String> HOUSEKEEPING =
@@ -42,11 +47,11 @@ public record ClientSample(
                         .min(Comparator.comparingLong(client -> client.number("idle")))
                         .map(client -> client.number("id"))
                         .orElse(-1L);
+        InfoReply info = InfoReply.of(replies.get(3));
         return new ClientSample(
                 ownId,
-                InfoReply.of(replies.get(3))
-                        .number("total_connections_received")
-                        .orElse(0),
+                info.number("total_connections_received").orElse(0),
+                info.text("role").orElse("").equals("slave"),
                 CommandStatistics.parse(node, replies.get(1)).stream()
                         .collect(Collectors.toMap(CommandStatistics::command, Function.identity(), (one, same) -> one)),
                 clients);
@@ -91,8 +96,7 @@ public record ClientSample(
                 .orElse(0);
         long stayed =
                 clients.stream().filter(client -> client.number("id") > lastId).count();
-        boolean hasOtherSenders =
-                accepted - earlier.accepted > stayed || others.stream().anyMatch(ClientConnection::isMasterLink);
+        boolean hasOtherSenders = accepted - earlier.accepted > stayed || isReplica;
         if (applications == 0 || hasOtherSenders) {
             return 0;
         }

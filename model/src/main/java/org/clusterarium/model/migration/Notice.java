@@ -72,6 +72,7 @@ public record Notice(Kind kind, List<Object> facts) {
 
         NO_ANSWER(Level.WAIT),
         NO_MASTER(Level.WAIT),
+        SEVERAL_MASTERS(Level.WAIT),
         NOT_NOW(Level.WAIT),
         DISK(Level.WAIT),
         NOT_LOGGED(Level.WAIT),

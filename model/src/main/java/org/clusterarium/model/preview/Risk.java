@@ -217,7 +217,7 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record KeysDropped(NodeId node, NodeId master, long keys, long mastersKeys) implements Risk {}
 
-    /** A removed server becomes a replica again. It has been a master meanwhile, and the sync deletes what clients have written there. */
+    /** A removed or promoted server becomes a replica again. It has been a master meanwhile, and the sync deletes what clients have written there. */
     @WireName("OwnWritesDropped")
     @Rated(Level.HIGH)
     record OwnWritesDropped(NodeId node, NodeId master) implements Risk {}

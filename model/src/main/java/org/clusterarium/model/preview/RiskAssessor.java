@@ -351,7 +351,10 @@ final class RiskAssessor {
                 .node(replicate.node())
                 .filter(ClusterNode::isReplica)
                 .isPresent();
-        if (plan.kind() == PlanKind.UNDO && !isReplica && !picture.topology().has(Capability.SLOTS)) {
+        boolean mayHaveOwnWrites = plan.kind() == PlanKind.UNDO
+                || plan.kind() == PlanKind.REPLICATE
+                        && picture.factsOf(replicate.node()).hasOutgrown(picture.factsOf(replicate.master()));
+        if (mayHaveOwnWrites && !isReplica && !picture.topology().has(Capability.SLOTS)) {
             risks.add(new Risk.OwnWritesDropped(replicate.node(), replicate.master()));
         }
         long newerBytes = picture.factsOf(replicate.node()).bytesBeyond(picture.factsOf(replicate.master()));

@@ -13,26 +13,27 @@ class ClientListTest {
     private static final NodeAddress NODE = NodeAddress.of("10.0.0.2", 7001);
 
     private static ClientSample sample(String calls, String... clients) {
-        return sample(0, calls, clients);
+        return sample(0, "master", calls, clients);
     }
 
-    private static ClientSample sample(int accepted, String calls, String... clients) {
+    private static ClientSample sample(int accepted, String role, String calls, String... clients) {
         return ClientSample.parse(
                 NODE,
                 List.of(
                         new NodeReply.Int(1),
                         NodeReply.Text.of(calls),
                         NodeReply.Text.of(String.join("\n", clients)),
-                        NodeReply.Text.of("total_connections_received:" + accepted)));
+                        NodeReply.Text.of("total_connections_received:" + accepted + "\r\nrole:" + role)));
     }
 
-    /** Clients that have come and gone in between could have sent the other commands. */
+    /** A master, or clients that have come and gone in between, could have sent the other commands. */
     @ParameterizedTest
-    @CsvSource({"0, 4020", "50, 20"})
-    void aClientIsCreditedWithCommandsThatWereNotItsLast(int newConnections, double rate) {
+    @CsvSource({"0, master, 4020", "50, master, 20", "0, slave, 20"})
+    void aClientIsCreditedWithCommandsThatWereNotItsLast(int newConnections, String role, double rate) {
         String[] clients = {"id=7 addr=10.0.0.9:500 idle=0 cmd=set", "id=8 addr=10.0.0.8:1 idle=0 cmd=info"};
         ClientSample now = sample(
                 newConnections,
+                role,
                 "cmdstat_get:calls=4000\r\ncmdstat_set:calls=20\r\ncmdstat_info:calls=2\r\ncmdstat_cluster|nodes:calls=2",
                 clients);
 

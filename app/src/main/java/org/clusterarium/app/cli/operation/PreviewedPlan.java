@@ -145,8 +145,11 @@ public record PreviewedPlan(
                         "writes",
                         "its ACL lets no user write");
             case Risk.SuccessorCannotSave _ -> refused("--stop-writes", PlanObstacle.SAID, words.risk(risk));
-            case Risk.NewerWritesDropped _, Risk.StaleSuccessor _, Risk.EarlierSuccessor _, Risk.KeysDropped _ ->
-                refused("--lose-writes", PlanObstacle.SAID, words.risk(risk));
+            case Risk.NewerWritesDropped _,
+                    Risk.StaleSuccessor _,
+                    Risk.EarlierSuccessor _,
+                    Risk.KeysDropped _,
+                    Risk.OwnWritesDropped _ -> refused("--lose-writes", PlanObstacle.SAID, words.risk(risk));
             case Risk.KeysMissing lack ->
                 refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
             case Risk.Memory(var successor, var used, var maxBytes, var guess) ->

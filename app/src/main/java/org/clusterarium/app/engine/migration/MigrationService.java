@@ -115,6 +115,7 @@ public final class MigrationService {
                         side.name());
             }
         }
+        from.requireSoleMaster();
         MigrationPreview preview =
                 MigrationPreview.of(InventoryReader.of(from), InventoryReader.of(to), earlier.isPresent());
         boolean wasClosed = earlier.filter(

@@ -20,6 +20,7 @@ import org.clusterarium.app.engine.monitor.survey.Survey;
 import org.clusterarium.app.engine.operation.verify.RefusedCommands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice;
@@ -47,6 +48,14 @@ public final class Side {
     private volatile Optional<String> movedMaster = Optional.empty();
     private volatile Layout lastLayout = new Layout(false, List.of(), List.of());
     private volatile List<NodeId> nodes = List.of();
+
+    /** The servers that were all masters at the last poll, although neither a cluster nor Sentinels choose between them; empty if there was at most one. */
+    private volatile List<String> rivalMasters = List.of();
+
+    /** Of the first and of the last poll that found exactly one master. */
+    private volatile Optional<String> firstMaster = Optional.empty();
+
+    private volatile Optional<String> lastMaster = Optional.empty();
 
     /**
      * @param sshServer the SSH server in front of the deployment, or empty; behind it, the same address can be a different server
@@ -96,7 +105,14 @@ public final class Side {
         if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
             answers.removeAll(MemberViews.foreignAnswers(answers));
         }
-        Layout layout = Layout.of(answers, sentinelMaster, runIds(answers));
+        Map<NodeAddress, String> runIds = runIds(answers);
+        Layout layout = Layout.of(answers, sentinelMaster, runIds);
+        if (!layout.isCluster() && !hasSentinels) {
+            noteMasters(runIds.keySet().stream()
+                    .map(NodeAddress::hostAndPort)
+                    .sorted()
+                    .toList());
+        }
         if (layout.isCluster() && layout.isComplete()) {
             // forget the nodes that have left, because they may join another cluster
             knownServers.clear();
@@ -104,6 +120,54 @@ public final class Side {
         knownServers.addAll(layout.servers());
         nodes = answers.stream().flatMap(answer -> answer.id().stream()).toList();
         return layout;
+    }
+
+    private void noteMasters(List<String> masters) {
+        rivalMasters = masters.size() > 1 ? masters : List.of();
+        if (masters.size() == 1) {
+            lastMaster = Optional.of(masters.getFirst());
+            firstMaster = firstMaster.or(() -> lastMaster);
+        }
+    }
+
+    /** Why the last poll found no complete layout. */
+    Notice noMaster() {
+        List<String> rivals = rivalMasters;
+        return rivals.isEmpty() ? Notice.of(Kind.NO_MASTER, name) : severalMasters(rivals);
+    }
+
+    private Notice severalMasters(List<String> masters) {
+        return Notice.of(Kind.SEVERAL_MASTERS, name, String.join(", ", masters));
+    }
+
+    /**
+     * Asks the recorded servers that no server lists now. Without a cluster or Sentinels, an old master can start again beside its successor, with older data. Blocks.
+     *
+     * @throws MigrationException if one of them is a master, too
+     */
+    void requireSoleMaster() {
+        Layout layout = lastLayout;
+        if (layout.isCluster() || hasSentinels || !layout.isComplete()) {
+            return;
+        }
+        List<NodeAddress> unlisted = recordedPlaces.stream()
+                .filter(place -> !places().contains(place))
+                .flatMap(place -> SeedText.parse(place.substring(place.lastIndexOf('/') + 1)).seeds().stream())
+                .toList();
+        List<String> masters =
+                new ArrayList<>(List.of(layout.addresses().getFirst().hostAndPort()));
+        NodeQueries.each(unlisted, server -> gateway.forPolling().send(server, NodeCommand.of("INFO")))
+                .forEach((server, reply) -> {
+                    InfoReply info = InfoReply.of(reply);
+                    // the run id reveals another name of the same master
+                    if (info.text("role").equals(Optional.of("master"))
+                            && !layout.processes().contains(info.text("run_id").orElse(""))) {
+                        masters.add(server.hostAndPort());
+                    }
+                });
+        if (masters.size() > 1) {
+            throw new MigrationException(severalMasters(masters));
+        }
     }
 
     /** The servers that answered the last poll. */
@@ -174,7 +238,7 @@ public final class Side {
     Layout completeLayout() {
         Layout layout = poll();
         if (!layout.isComplete()) {
-            throw new MigrationException(Kind.NO_MASTER, name);
+            throw new MigrationException(noMaster());
         }
         return layout;
     }
@@ -207,6 +271,11 @@ public final class Side {
 
     /** Returns the master of the last poll if the named addresses do not lead applications to it, as after a failover without Sentinels. Blocks. */
     Optional<String> movedMaster() {
+        if (!rivalMasters.isEmpty()) {
+            // an old master that has started again lacks the writes of its successor
+            movedMaster = lastMaster.equals(firstMaster) ? movedMaster : lastMaster;
+            return movedMaster;
+        }
         Layout layout = lastLayout;
         movedMaster = layout.addresses().stream()
                 .map(NodeAddress::hostAndPort)

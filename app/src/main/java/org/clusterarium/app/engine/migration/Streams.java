@@ -209,7 +209,7 @@ final class Streams implements AutoCloseable {
     Optional<Notice> trouble() {
         Layout layout = source.lastLayout();
         if (!layout.isComplete()) {
-            return Optional.of(Notice.of(Kind.NO_MASTER, source.name()));
+            return Optional.of(source.noMaster());
         }
         return layout.addresses().stream()
                 .filter(master -> !isScanning && at(master).isEmpty())

@@ -135,7 +135,7 @@ final class Switch {
 
     private void drainLastWrites(Layout from) {
         if (!source.side().completeLayout().processes().equals(from.processes())) {
-            throw new MigrationException(Kind.NO_MASTER, source.side().name());
+            throw new MigrationException(source.side().noMaster());
         }
         // drain again: if this process was slow, the pause ended before the source became read-only
         drain(DRAIN_MILLIS, direction::isClean);

@@ -124,7 +124,7 @@ final class Target implements AutoCloseable {
     void requireSameMasters() {
         Layout now = side.completeLayout();
         if (!now.processes().equals(layout.processes())) {
-            throw new MigrationException(Kind.NO_MASTER, side.name());
+            throw new MigrationException(side.noMaster());
         }
         layout = now;
     }

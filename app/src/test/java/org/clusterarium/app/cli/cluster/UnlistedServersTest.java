@@ -146,24 +146,26 @@ class UnlistedServersTest {
     }
 
     @Test
-    void aSecondMasterCanBeNamedAndKeepsItsLargerDataUntilTheUserConsents() {
+    void aPromotedReplicaKeepsItsOwnWritesUntilTheUserConsents() {
         TestDeployment pair = keep(TestDeployment.replicated(TestServer.REDIS_7, 1));
         RedisProcess old = pair.server(0);
         RedisProcess promoted = pair.server(1);
         commands.execute("cluster", "check", name(old));
         promoted.ask("REPLICAOF", "NO", "ONE");
-        old.ask("SET", "old", "1");
-        promoted.ask("MSET", "a", "1", "b", "2", "c", "3");
+        old.ask("MSET", "b", "2", "c", "3");
+        promoted.ask("SET", "a", "1");
 
         String replicate = "cluster replicate %1$s %2$s --master-id %1$s --yes".formatted(name(old), name(promoted));
         assertThat(commands.execute(replicate.split(" "))).isOne();
 
-        assertThat(commands.said()).contains("replace those of " + name(promoted), "--lose-writes");
+        assertThat(commands.said()).contains(name(promoted), "--lose-writes");
         assertThat(promoted.ask("GET", "a")).isEqualTo("1");
-        assertThat(commands.execute(
-                        "cluster", "replicate", name(old), name(old), "--master-id", name(promoted), "--yes"))
-                .as(commands.said())
-                .isZero();
+        String back = "cluster replicate %1$s %1$s --master-id %2$s --yes".formatted(name(old), name(promoted));
+        assertThat(commands.execute(back.split(" "))).as("it has more keys").isOne();
+        assertThat(commands.said()).contains("replace those of " + name(old), "--lose-writes");
+        promoted.ask("MSET", "d", "4", "e", "5");
+        assertThat(commands.execute(back.split(" "))).as(commands.said()).isZero();
+        assertThat(promoted.ask("INFO", "commandstats")).contains("cmdstat_config|rewrite");
     }
 
     @ParameterizedTest

@@ -366,6 +366,49 @@ class MigrationChecksTest {
     }
 
     @Test
+    void anOldMasterThatStartsAgainIsNamedButGetsNoApplications() throws Exception {
+        try (MigrationServers pair = MigrationServers.pair(TestServer.REDIS_7);
+                Running running = new Running(migrations, pair, young)) {
+            RedisProcess first = pair.server(pair.all().getFirst());
+            NodeAddress promoted = pair.all().getLast();
+            running.awaitFollowing();
+            first.kill();
+            pair.at(promoted, "REPLICAOF", "NO", "ONE");
+            pair.at(promoted, "SET", "late", 1);
+            running.await("the write of the successor", () -> young.content().size() == 1);
+
+            first.startAgain();
+
+            running.await(
+                    "both masters are named",
+                    () -> running.status().trouble().map(Notice::kind).equals(Optional.of(Kind.SEVERAL_MASTERS)));
+            running.migration().stop();
+            running.migration().ended().toCompletableFuture().join();
+            assertThat(running.status().address()).isEqualTo(promoted.hostAndPort());
+        }
+    }
+
+    @Test
+    void aResumptionLooksForASecondMasterAmongTheRecordedServers() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
+            String master = pair.server(0).address().hostAndPort();
+            migrate(0, master + " NEW --switch", "[OK]");
+            migrate(0, "NEW " + master + " --resume --switch", "[OK]");
+            pair.send(1, "REPLICAOF", "NO", "ONE");
+            Await.until("it is not listed", () -> pair.server(0).ask("INFO").contains("connected_slaves:0"));
+
+            migrate(
+                    1,
+                    master + " NEW --resume --switch",
+                    "has several masters",
+                    pair.server(1).address().hostAndPort());
+
+            pair.server(1).kill();
+            migrate(0, master + " NEW --resume --switch", "[OK]");
+        }
+    }
+
+    @Test
     void aReplicaGetsItsRightsBackAlsoIfItsMasterHasThemAlready() {
         try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
             String master = pair.server(0).address().hostAndPort();

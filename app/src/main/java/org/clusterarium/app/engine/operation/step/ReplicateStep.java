@@ -1,11 +1,13 @@
 package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -52,12 +54,20 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
                                     context.addressOf(step.node()),
                                     ServerRole.follow(context.addressOf(step.master())));
             if (reply.isOk()) {
+                saveRoleOfMaster(io);
                 return;
             } else if (!isUnknownNode(reply)) {
                 throw new RefusedException(
                         PlanObstacle.NOT_FOLLOWING, step.node(), step.master(), Reason.fromReply(reply));
             }
             deadline.retry(Reason.of(PlanObstacle.NOT_HEARD_OF, step.node(), step.master()));
+        }
+    }
+
+    /** A master that was promoted by hand may still have this replica as its master in its file. After a restart, each would follow the other. */
+    private void saveRoleOfMaster(StepIo io) {
+        if (!context.isCluster() && context.plan().kind() == PlanKind.REPLICATE) {
+            new RoleFiles(io).save(List.of(context.addressOf(step.master())));
         }
     }
 
