@@ -31,7 +31,8 @@ public enum Harm {
             case Risk.KeysMissing _, Risk.NewerWritesDropped _, Risk.EarlierSuccessor _ -> Optional.of(LOSE_WRITES);
             // an old master has keys as a rule, but more than the new one suggests that the user has mixed them up
             case Risk.KeysDropped drop when drop.keys() > drop.mastersKeys() -> Optional.of(LOSE_WRITES);
-            case Risk.OwnWritesDropped _ when plan.kind() == Plan.PlanKind.REPLICATE -> Optional.of(LOSE_WRITES);
+            // an undo cannot tell whether there are such writes
+            case Risk.OwnWritesDropped _ when plan.kind() != Plan.PlanKind.UNDO -> Optional.of(LOSE_WRITES);
             // outside a cluster, the plan itself tells the newer replica to follow
             case Risk.StaleSuccessor _ when !before.has(Capability.BUS) -> Optional.of(LOSE_WRITES);
             case Risk.Setting set when isOfMemory(set.effect()) -> Optional.of(EVICT);

@@ -25,7 +25,22 @@ record SuccessorRisks(ClusterPicture picture, NodeId master, NodeId replica) {
                 .filter(node -> !node.equals(replica)
                         && picture.factsOf(node).replicaLogin().isRefusedBy(successor))
                 .map(node -> new Risk.FollowerLockedOut(node, replica));
-        return Stream.concat(lockedOut, ofSilentMaster(mode).stream()).toList();
+        return Stream.of(lockedOut, ofSilentMaster(mode).stream(), ofPromotedByHand())
+                .flatMap(risks -> risks)
+                .toList();
+    }
+
+    /** Sentinels still take a replica that someone has promoted for a replica, and let it follow the new master. */
+    private Stream<Risk> ofPromotedByHand() {
+        boolean isWatched = picture.topology()
+                .node(master)
+                .filter(ClusterNode::isMaster)
+                .flatMap(node -> picture.watching().reports().nameOf(node.address()))
+                .isPresent();
+        return picture.topology().masters().stream()
+                .map(ClusterNode::id)
+                .filter(other -> isWatched && picture.factsOf(other).hasOutgrown(picture.factsOf(master)))
+                .map(other -> new Risk.OwnWritesDropped(other, replica));
     }
 
     /** What the replica may lack if its master does not answer. */

@@ -168,6 +168,25 @@ class UnlistedServersTest {
         assertThat(promoted.ask("INFO", "commandstats")).contains("cmdstat_config|rewrite");
     }
 
+    @Test
+    void aSentinelFailoverAsksBeforeItWipesAReplicaThatWasPromotedByHand() {
+        TestDeployment group =
+                keep(TestDeployment.replicated(TestServer.REDIS_7, 2).withSentinels(TestServer.REDIS_7, 1));
+        RedisProcess sentinel = group.sentinels().getFirst();
+        RedisProcess promoted = group.server(2);
+        promoted.ask("REPLICAOF", "NO", "ONE");
+        // without this right, the Sentinel cannot end the split brain before the command has seen it
+        promoted.ask("ACL", "SETUSER", "default", "-slaveof");
+        promoted.ask("SET", "own", "1");
+
+        assertThat(commands.execute("sentinel", "failover", name(sentinel), "--yes"))
+                .as(commands.said())
+                .isOne();
+
+        assertThat(commands.said()).contains("If clients have written to " + name(promoted), "--lose-writes");
+        assertThat(promoted.ask("GET", "own")).isEqualTo("1");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void removingAServerThatIsOnlyRememberedEndsItsWarning(boolean isDead) {
