@@ -120,11 +120,14 @@ final class Sightings {
                 .anyMatch(one -> isSame(one, other));
     }
 
-    /** The oldest answer on which the picture before relied. */
+    /** The oldest answer on which the picture before relied; the start if the recording has no earlier picture. */
     private long earliest(TraceEvent event) {
         List<DeploymentSnapshot> before = rounds.stream()
                 .filter(round -> round.timeMicros() < event.timeMicros())
                 .toList();
+        if (before.isEmpty()) {
+            return fromMicros;
+        }
         return before.getLast().nodes().values().stream()
                 .filter(NodeStatus::reachable)
                 .map(NodeStatus::asOfMicros)

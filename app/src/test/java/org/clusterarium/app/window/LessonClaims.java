@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.lesson.Experiment;
@@ -240,7 +241,18 @@ abstract class LessonClaims {
     void aServerComesAndGoes() {
         give("grow-and-shrink");
 
-        assertThat(printed.get(1)).as(() -> String.join("\n\n", printed)).contains("[OK] 4096 slots", "has no replica");
+        if (server().isPresent()) {
+            // the real redis-cli prints no plan, but a line for each source
+            assertThat(Pattern.compile("Moving (\\d+) slots")
+                            .matcher(printed.get(1))
+                            .results()
+                            .mapToInt(moved -> Integer.parseInt(moved.group(1)))
+                            .sum())
+                    .as(printed.get(1))
+                    .isEqualTo(4_096);
+        } else {
+            assertThat(printed.get(1)).contains("[OK] 4096 slots", "has no replica");
+        }
         assertThat(printed).noneMatch(text -> text.contains("(error)") || text.contains("ERR"));
         assertThat(masters(2)).hasSize(3);
     }

@@ -158,7 +158,7 @@ class LeastRightsTest {
             String[] take = {
                 "cluster", "import", seed, "--cluster-from", outside.address().hostAndPort()
             };
-            assertThat(complete(cluster, take)).isEqualTo("(~* +dump +exists +restore +select +type)");
+            assertThat(complete(cluster, take)).isEqualTo("(~* +dump +exists +pttl +restore +select +type)");
             String address = newcomer.address().hostAndPort();
             assertThat(complete(cluster, "cluster", "add-node", address, seed))
                     .as("the newcomer meets the cluster, and is told to by a user with all rights there")

@@ -155,7 +155,7 @@ class UnverifiedRolesTest {
         } finally {
             servers.server(2).resume();
         }
-        assertThat(commands.said()).contains("Not verified: " + name(servers.server(2)) + " was down");
+        assertThat(commands.said()).contains("Not verified: " + name(servers.server(2)) + " gave no usable answer");
     }
 
     @Test

@@ -69,7 +69,7 @@ class UnwatchedFailoverTest {
     void theCheckDoesNotAdviseALoginThatWouldDeleteTheLastCopy() {
         Commands commands = new Commands(folder);
         master.ask("SET", "only", "copy");
-        master.ask("WAIT", "2", "5000");
+        Await.until("the key has arrived", () -> replica.ask("GET", "only").equals("copy"));
         group.server(2).kill();
         replica.ask("CONFIG", "SET", "masterauth", "wrong");
         commands.execute("cluster", "check", name(master));
