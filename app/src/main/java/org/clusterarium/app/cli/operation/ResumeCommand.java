@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.base.SourceLogin;
@@ -144,17 +145,15 @@ public final class ResumeCommand extends ServerCommand {
             if (spec.commandLine().getParseResult().hasMatchedOption("--throttle")) {
                 run.setPace(pace.pace);
             }
+            Supplier<List<NodeView>> newerViews = () -> session.refresh().views();
             if (leaves()) {
-                return leave(run, run.settle(views, () -> session.refresh().views()));
+                return leave(run, run.settle(views, newerViews));
             }
             warnAboutOlderShards(run.state());
             return withLeaveHint(
                     names,
                     () -> rollsBack
-                            ? rollBack(
-                                    session,
-                                    run,
-                                    run.settle(views, () -> session.refresh().views()))
+                            ? rollBack(session, run, run.settle(views, newerViews))
                             : report.follow(
                                     session,
                                     run,

@@ -438,7 +438,7 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /**
-     * Ends the atomic migrations and failovers that still run for this operation, before it is rolled back or abandoned. Blocks.
+     * Cancels the atomic migrations that still run for this operation, and waits for its failovers. Call it before a rollback, or before {@link #abandon}. Blocks.
      *
      * @param views fresh views
      * @param askAgain gives newer views, because slots or roles may change before that work ends
