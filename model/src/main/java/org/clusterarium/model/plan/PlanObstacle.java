@@ -11,8 +11,7 @@ public enum PlanObstacle {
     BACKUP_TORN(
             "slots moved while the backup was made, so keys may be missing in it. Make the backup again when no slots move"),
     BACKUP_ABSENT("There is no backup in {0}. Name the folder that cluster backup has written"),
-    BACKUP_UNFINISHED(
-            "{0} has several RDB files but no nodes.json, so the backup was never finished. Use another backup"),
+    BACKUP_UNFINISHED("{0} has several RDB files but no nodes.json. It was never finished. Use another backup"),
     BACKUP_INCOMPLETE(
             "The backup has no data of slots {0}, because the file {1} is missing. Copy it into the folder, or use another backup"),
     BACKUP_DAMAGED("The file {0} of the backup is damaged: {1}. Copy it again, or use another backup"),
@@ -84,8 +83,7 @@ public enum PlanObstacle {
             "No replica can be read instead of {0}. To read masters too, choose that option. They fork once, and need memory for what clients change meanwhile"),
     NO_HEIR_ELSEWHERE(
             "Master {0} on {1} has no replica on another host that could take over. If the host can stay up, restart its nodes one by one (--node-by-node)"),
-    SAME_ID(
-            "Two nodes have the same id. Either both addresses lead to the same node, or one node is a copy of the other"),
+    SAME_ID("Two nodes have the same id. Either both addresses lead to one node, or one is a copy of the other"),
     ONE_HOT_SLOT("A rebalance would hardly help: slot {0} alone has {1} % of the load, and a slot cannot be divided"),
     NO_WEIGHT("At least one master needs a weight above 0 to take the slots"),
     NOT_MEASURED("The load by {0} was not measured"),
@@ -297,6 +295,8 @@ public enum PlanObstacle {
     FAILOVER_GIVEN_UP("{0} gave up the failover, and no replica was promoted. Its log tells why"),
     LINK_TOO_OLD(
             "Sentinel {0} refuses the replica, because it lost its master {1} s ago. To accept its data, send {2} to this Sentinel and try again. Then set it back to {3}"),
+    FAILOVER_GOES_ON(
+            "{0} still runs FAILOVER, and holds back writes. Wake its replica. Or kill that, and send FAILOVER ABORT to {0}"),
     FAILOVER_CALLED_OFF(
             "no replica took over within {1} s, and clients had to wait. The failover is cancelled, and {0} takes writes again"),
     SENTINEL_PASSWORD_UNQUOTED(

@@ -7,14 +7,21 @@ import java.util.List;
 final class ClusterResets {
     private ClusterResets() {}
 
-    /** Returns the lines of one run, without those that the node wrote from a reset until it was in a cluster again. */
+    /**
+     * Returns the lines of one run, without those that the node wrote from a reset until it was in a cluster again. The first of them stays, as a {@link
+     * RemarkKind#LEFT}.
+     */
     static List<Remark> withoutTimeOutside(List<Remark> remarks) {
         List<Remark> kept = new ArrayList<>();
         boolean isOutside = false;
         for (int i = 0; i < remarks.size(); i++) {
             Remark remark = remarks.get(i);
             if (remark.kind() == RemarkKind.CLUSTER_STATE) {
-                isOutside = remark.subject().equals("fail") && (isOutside || followsReset(remarks, i));
+                boolean wasOutside = isOutside;
+                isOutside = remark.subject().equals("fail") && (wasOutside || followsReset(remarks, i));
+                if (isOutside && !wasOutside) {
+                    kept.add(departure(remark));
+                }
             }
             if (!isOutside || !isSignOfFailure(remark)) {
                 kept.add(remark);
@@ -28,9 +35,14 @@ final class ClusterResets {
         for (LoggedServer.Run run : server.runs) {
             int first = run.remarks.stream().map(Remark::quote).toList().indexOf(down);
             if (first >= 0) {
+                run.remarks.set(first, departure(run.remarks.get(first)));
                 run.remarks.subList(first, run.remarks.size()).removeIf(ClusterResets::isSignOfFailure);
             }
         }
+    }
+
+    private static Remark departure(Remark down) {
+        return new Remark(down.role(), down.micros(), RemarkKind.LEFT, "", "", 0, down.quote());
     }
 
     private static boolean isSignOfFailure(Remark remark) {

@@ -84,6 +84,7 @@ final class LogReplay {
             case CLUSTER_STATE -> {
                 boolean isOk = remark.subject().equals("ok");
                 member(by).isRefusing = !isOk;
+                member(by).hasLeft &= !isOk;
                 if (remark.role() == 'M' && member(by).isReplica && !isOk) {
                     // CLUSTER RESET makes a replica a master without slots, and logs nothing else about it
                     member(by).promote(Optional.empty());
@@ -101,6 +102,7 @@ final class LogReplay {
             case REPLICATES -> applyReplicaGossip(one);
             case TOLD_TO_FOLLOW, CONNECTS -> follow(one, directory.at(remark.subject()));
             case MASTER_LOST -> member(by).isLinkDown = true;
+            case LEFT -> member(by).hasLeft = true;
             case ID -> member(by).isCreatedLater = false;
             case READY -> applyStart(one);
             case SYNC_BEGINS -> member(by).beginSync(now);

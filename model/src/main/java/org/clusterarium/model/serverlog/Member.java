@@ -33,6 +33,9 @@ final class Member {
     /** Whether its log says that it was created later. */
     boolean isCreatedLater;
 
+    /** Whether it was removed from its cluster, and has not joined again. */
+    boolean hasLeft;
+
     /** The node that replaced it as master, if any. */
     Optional<NodeId> successor = Optional.empty();
 
@@ -67,6 +70,11 @@ final class Member {
             other.slots = SlotSet.EMPTY;
             other.successor = Optional.of(id);
         });
+    }
+
+    /** An unmatched log is no further node, and a later or removed node is no member now. But slots, and a failure that others report, must not vanish. */
+    boolean isDrawn() {
+        return !(isUnmatched || isCreatedLater || hasLeft && !hasFailed) || !slots.isEmpty();
     }
 
     /** The slots that it serves; none while it is down, suspected or refusing commands. */

@@ -165,13 +165,15 @@ enum RemarkKind {
 
     /** A warning that has the system's words for a full disk. */
     DISK_FULL,
+    /** The line in which a node that was removed from its cluster calls it down. {@link ClusterResets} gives it this kind. */
+    LEFT,
     /** A warning of no other kind. */
     NOT_UNDERSTOOD;
 
     /** Servers write a node with its name, if it has one, or with its address. */
     private static final String NODE = "(?<%s>[0-9a-f]{40})(?: \\([^)]*\\))?";
 
-    /** The possible beginnings; none for the kinds that {@link RemarkReader} recognises itself. */
+    /** The possible beginnings; none for the kinds that other classes recognise. */
     final List<String> beginnings;
 
     private final Pattern rest;

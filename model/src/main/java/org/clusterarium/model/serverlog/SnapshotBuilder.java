@@ -60,10 +60,7 @@ final class SnapshotBuilder {
     }
 
     void note(long micros, Collection<Member> known) {
-        // an unmatched log is no further node, and a later node does not exist yet. But their slots must not vanish
-        List<Member> members = known.stream()
-                .filter(member -> !(member.isUnmatched || member.isCreatedLater) || !member.slots.isEmpty())
-                .toList();
+        List<Member> members = known.stream().filter(Member::isDrawn).toList();
         boolean hasSlots = shape.has(Capability.SLOTS);
         List<ClusterNode> nodes =
                 members.stream().map(member -> member.node(hasSlots)).toList();

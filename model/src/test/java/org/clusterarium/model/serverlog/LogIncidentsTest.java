@@ -670,6 +670,17 @@ class LogIncidentsTest {
     }
 
     @Test
+    void aRemovedNodeIsNotDrawnUntilItJoinsAgain() {
+        String other = "1 M * Running mode=cluster, port=7000.\n1 M * Node configuration loaded, I'm " + B;
+        String removed = START + "9 M * Cluster reset (user request from 'id=6').\n9 M # Cluster state changed: fail\n"
+                + "90 M # Cluster state changed: ok";
+
+        assertThat(read(List.of(removed, other)).recording().snapshots())
+                .extracting(snapshot -> snapshot.topology().nodes().size())
+                .containsSubsequence(2, 1, 2);
+    }
+
+    @Test
     void aSecondStartOfARunningServerIsNoCrash() {
         LogFile file = new LogFile("a.log", ZoneOffset.UTC, Instant.parse("2027-01-05T00:00:00Z"));
         file.add("7:M 04 Mar 2026 10:00:00.100 * Ready to accept connections");

@@ -16,6 +16,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The client above the picture of a lab. A click writes the followed key; the field takes another command. */
 final class ClientField extends HBox {
+    private static final int MAX_COLUMNS = 12;
+
     private final MomentViewModel moment;
     private final TextField line = new TextField();
     private Optional<Deployment> typedFor = Optional.empty();
@@ -26,7 +28,7 @@ final class ClientField extends HBox {
         Button client = Parts.button("picture-client", messages.get("client"), new FontIcon("mdi2s-send"), this::send);
         Hint.explain(client, messages.get("client.help"));
         line.setId("picture-command");
-        line.setMinWidth(USE_PREF_SIZE);
+        line.prefColumnCountProperty().bind(line.promptTextProperty().map(ClientField::columnsFor));
         line.setOnAction(event -> send());
         line.textProperty()
                 .subscribe(text -> line.pseudoClassStateChanged(
@@ -62,5 +64,10 @@ final class ClientField extends HBox {
                 Hint.showBelow(line);
             }
         });
+    }
+
+    /** A column is as wide as a W, and so holds about one and a half letters. */
+    private static int columnsFor(String command) {
+        return Math.min(MAX_COLUMNS, Math.ceilDiv(2 * command.length(), 3));
     }
 }

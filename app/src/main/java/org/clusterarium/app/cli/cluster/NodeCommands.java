@@ -179,6 +179,10 @@ public final class NodeCommands {
             AbsentReplicas absent = cluster.session().absentReplicas(environment.knownServers());
             isOnlyRemembered =
                     absent.silent().contains(named) || absent.masters().contains(named);
+            if (shutdown && absent.masters().contains(named)) {
+                throw usageError(named + " is a master of its own now, and clients may use it. Leave out --shutdown to"
+                        + " forget it. If you no longer need it, stop it yourself.");
+            }
             if (isOnlyRemembered) {
                 return cluster.with(RemoveNodePlanner.forget(cluster.picture(), address(named)));
             }

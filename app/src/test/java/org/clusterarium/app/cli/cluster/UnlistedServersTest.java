@@ -213,6 +213,23 @@ class UnlistedServersTest {
     }
 
     @Test
+    void aRemovalDoesNotPretendToStopAMasterOfItsOwn() {
+        TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
+        String master = name(group.server(0));
+        RedisProcess promoted = group.server(2);
+        commands.execute("cluster", "check", master);
+        promoted.ask("REPLICAOF", "NO", "ONE");
+        Await.until(
+                "the master has dropped it", () -> group.server(0).ask("INFO").contains("connected_slaves:1"));
+
+        assertThat(commands.execute("cluster", "remove-node", master, name(promoted), "--shutdown", "--yes"))
+                .isNotZero();
+
+        assertThat(commands.said()).contains("Leave out --shutdown");
+        assertThat(promoted.ask("PING")).isEqualTo("PONG");
+    }
+
+    @Test
     void theCheckListsTheReplicaOfAReplica() {
         TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
         RedisProcess middle = group.server(1);

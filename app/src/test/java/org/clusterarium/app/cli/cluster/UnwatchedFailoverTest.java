@@ -56,6 +56,24 @@ class UnwatchedFailoverTest {
     }
 
     @Test
+    void aRollbackIsRefusedWhileTheFailoverGoesOn() throws IOException {
+        Commands commands = new Commands(folder);
+        beginJournal(commands);
+        beginFailoverToALaggingReplica(60_000);
+
+        assertThat(commands.execute("cluster", "resume", name(master), "--roll-back", "--yes"))
+                .as(commands.said())
+                .isNotZero();
+
+        assertThat(commands.said()).contains(name(master) + " still runs FAILOVER");
+        replica.kill();
+        master.ask("FAILOVER", "ABORT");
+        commands.execute("cluster", "resume", name(master), "--roll-back", "--yes");
+        assertThat(commands.said()).doesNotContain("still runs FAILOVER");
+        assertThat(master.ask("SET", "again", "1")).isEqualTo("OK");
+    }
+
+    @Test
     void theCheckNoticesAFailoverThatHoldsBackWrites() {
         Commands commands = new Commands(folder);
         beginFailoverToALaggingReplica(60_000);

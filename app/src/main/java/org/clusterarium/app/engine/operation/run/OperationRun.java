@@ -40,6 +40,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,7 +66,7 @@ public final class OperationRun implements AutoCloseable {
     private volatile boolean stopWanted;
     private volatile Optional<Reason> problem = Optional.empty();
 
-    /** Atomic migrations that the servers did not cancel when asked to. */
+    /** Atomic migrations and failovers that have not ended in {@link #settle}. */
     private List<Reason> stillRunning = List.of();
 
     /** The capabilities queried during preflight, kept for the first attempt, which follows at once. */
@@ -447,8 +448,10 @@ public final class OperationRun implements AutoCloseable {
     public List<NodeView> settle(List<NodeView> views, Supplier<List<NodeView>> askAgain) {
         UnfinishedWork work = unfinished(MergedView.of(views));
         Collection<AtomicMove> running = work.runningMoves();
-        stillRunning = work.cancel(running);
-        return work.awaitFailovers() || !running.isEmpty() ? askAgain.get() : views;
+        List<ClusterNode> failingOver = work.runningFailovers();
+        stillRunning = Stream.concat(work.cancel(running).stream(), work.await(failingOver).stream())
+                .toList();
+        return running.isEmpty() && failingOver.isEmpty() ? views : askAgain.get();
     }
 
     /** Continues after the user has finished with the host that was handed over. */

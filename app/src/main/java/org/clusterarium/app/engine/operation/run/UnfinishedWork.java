@@ -42,7 +42,6 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -177,30 +176,34 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         return left;
     }
 
-    /**
-     * Waits for the masters outside a cluster that still run this operation's FAILOVER. They may yet swap roles, until its timeout. FAILOVER ABORT would be
-     * quicker, but can leave two masters.
-     *
-     * @return whether there were any
-     */
-    boolean awaitFailovers() {
-        List<NodeAddress> running = unfinishedSteps()
+    /** The masters outside a cluster that still run this operation's FAILOVER. They may yet swap roles. */
+    List<ClusterNode> runningFailovers() {
+        return unfinishedSteps()
                 .flatMap(step -> step.step() instanceof PlanStep.Failover failover && !now.has(Capability.BUS)
                         ? now.node(failover.master()).stream()
                         : Stream.empty())
-                .filter(ClusterNode::isUsable)
-                .map(ClusterNode::address)
-                .filter(this::isFailingOver)
+                .filter(master -> master.isUsable() && isFailingOver(master))
                 .toList();
-        long end = System.nanoTime() + TIMEOUT_NANOS;
-        while (running.stream().anyMatch(this::isFailingOver) && System.nanoTime() < end) {
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
-        return !running.isEmpty();
     }
 
-    private boolean isFailingOver(NodeAddress master) {
-        return ServerRole.isFailingOver(InfoReply.of(gateway.ask(master, NodeCommand.of("INFO", "replication"))));
+    /**
+     * Waits until the failovers have ended, and returns a reason for each one that still runs. Its timeout does not end a FAILOVER whose replica hangs after
+     * it has caught up. FAILOVER ABORT would, but can leave two masters.
+     */
+    List<Reason> await(List<ClusterNode> failingOver) {
+        long end = System.nanoTime() + TIMEOUT_NANOS;
+        while (failingOver.stream().anyMatch(this::isFailingOver) && System.nanoTime() < end) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+        return failingOver.stream()
+                .filter(this::isFailingOver)
+                .map(master -> Reason.of(PlanObstacle.FAILOVER_GOES_ON, master.id()))
+                .toList();
+    }
+
+    private boolean isFailingOver(ClusterNode master) {
+        return ServerRole.isFailingOver(
+                InfoReply.of(gateway.ask(master.address(), NodeCommand.of("INFO", "replication"))));
     }
 
     private Stream<OperationStep> unfinishedSteps() {
