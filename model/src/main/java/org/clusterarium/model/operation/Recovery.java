@@ -122,6 +122,13 @@ public record Recovery(
                     && !planned.source().equals(revised.source())
                     && lacksMarks(revised, now)) {
                 return List.of(Reason.of(PlanObstacle.SERVED_HALF_MOVED, revised.source()));
+            } else if (step.step() instanceof PlanStep.AwaitReplica(var replica, var planned)
+                    && resumeAs instanceof PlanStep.AwaitReplica revised
+                    && now.isUsable(planned)
+                    && !revised.master().equals(planned)
+                    && !now.topMaster(revised.master()).equals(now.topMaster(planned))) {
+                // no failover explains the other master
+                return List.of(Reason.of(PlanObstacle.REPLICA_GONE, replica, planned));
             }
             return List.of();
         }

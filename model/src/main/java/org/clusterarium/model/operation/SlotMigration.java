@@ -167,6 +167,11 @@ public final class SlotMigration {
         return phase == Phase.TELL_TARGET && isImporting && attempt > 0;
     }
 
+    /** Whether the next request follows a failed one. */
+    boolean isAboutToRetry() {
+        return attempt > 0 && phase != Phase.AWAIT_BUS;
+    }
+
     /** Whether the next request overwrites or deletes copies at the target, because the source should have the newer values. */
     boolean isAboutToDiscardCopies() {
         return phase == Phase.DROP_COPIES || phase == Phase.MIGRATE && mayHaveCopies;

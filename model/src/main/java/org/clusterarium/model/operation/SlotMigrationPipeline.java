@@ -98,6 +98,11 @@ public final class SlotMigrationPipeline {
         return underWay.isEmpty() && open.values().stream().anyMatch(SlotMigration::isAboutToDiscardCopies);
     }
 
+    /** Whether the next {@link #take} follows a failed request. */
+    public boolean isAboutToRetry() {
+        return underWay.isEmpty() && open.values().stream().anyMatch(SlotMigration::isAboutToRetry);
+    }
+
     /** Fails all open slots, and leaves them as they are. Call it between two waves. */
     public void failOpenSlots(Reason why) {
         for (SlotMigration move : List.copyOf(open.values())) {

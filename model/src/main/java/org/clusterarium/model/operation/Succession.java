@@ -6,7 +6,9 @@ import java.util.Optional;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -29,7 +31,7 @@ public record Succession(Optional<NodeId> awaited) {
     public static Optional<Succession> of(OperationState state, Map<Integer, PlanStep> steps, List<NodeView> views) {
         ClusterTopology now = RecoveryAdvisor.mergeSuspectingSilent(views);
         Optional<NodeId> awaited = Optional.empty();
-        boolean hasFailedStep = false;
+        boolean isExplained = false;
         for (OperationStep failed : state.steps(StepStatus.FAILED)) {
             boolean hasLostMaster = false;
             for (NodeId master : masters(steps.get(failed.number()))) {
@@ -44,12 +46,22 @@ public record Succession(Optional<NodeId> awaited) {
                 // a master that is still in place is its own successor
                 hasLostMaster |= successor.filter(master::equals).isEmpty();
             }
-            if (!hasLostMaster) {
+            if (!hasLostMaster
+                    && state.reason(failed.number())
+                            .filter(Succession::isOutage)
+                            .isEmpty()) {
                 return Optional.empty();
             }
-            hasFailedStep = true;
+            isExplained |= hasLostMaster;
         }
-        return hasFailedStep ? Optional.of(new Succession(awaited)) : Optional.empty();
+        return isExplained ? Optional.of(new Succession(awaited)) : Optional.empty();
+    }
+
+    /** A master that imports slots from a lost one serves no key until that move goes on. So its moves from other masters fail too. */
+    private static boolean isOutage(Reason failure) {
+        return failure.all()
+                .anyMatch(one -> one.what() == PlanObstacle.OWNER_DEAD
+                        || one.what() == PlanObstacle.SAID && one.text().contains("CLUSTERDOWN"));
     }
 
     /** Masters whose successors a step can go on with; none if it cannot. */

@@ -48,7 +48,8 @@ public record Verification(Outcome outcome, Reason what) {
             case CHECKED_KEYS -> doubtsKeys() || what.what() == PlanObstacle.CHECK_UNANSWERED;
             case CHECKED_REPLICAS -> isWorthRepeating() || what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
             case CHECKED_VIEWS -> what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
-            case CHECKED_ROLES -> what.what() == PlanObstacle.REPLICA_NOT_MOVED;
+            case CHECKED_ROLES ->
+                what.what() == PlanObstacle.REPLICA_NOT_MOVED || what.what() == PlanObstacle.REPLICA_GONE;
             default -> false;
         };
     }

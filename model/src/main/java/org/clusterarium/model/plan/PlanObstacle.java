@@ -55,7 +55,7 @@ public enum PlanObstacle {
             "{0} cannot be reached, and no master lists it. Only Sentinels, if there are any, still know it: sentinel reset --forget-servers removes it there"),
     NAME_UNKNOWN("No node is called {0}; a node is named by its address, as host:port, or by the beginning of its id"),
     ONLY_LOCAL("The master is known as {0}, which means another machine on {1}. Connect to it by its network address"),
-    HAS_REPLICAS("The node is a master with replicas. Let one of them take over first: {0}"),
+    HAS_REPLICAS("{0} is a master with replicas. First let them follow another master, or let one take over"),
     IS_THE_MASTER("The node is a master. Let a replica take over first: {0}"),
     UNREACHABLE("The node is not reachable: {0}"),
     SLOT_OPEN("Slot {0} is still open on {1}, because an earlier move is unfinished. Fix the cluster first"),

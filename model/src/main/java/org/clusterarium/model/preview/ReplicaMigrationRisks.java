@@ -6,12 +6,15 @@ import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
-/** The roles that a cluster changes by itself when a master loses its last slot, or gets its first. */
+/** The roles that a cluster changes by itself when a master loses its last slot, or has slots but no replica. */
 record ReplicaMigrationRisks(ClusterPicture picture, ClusterTopology after) {
     List<Risk> of(Plan plan) {
         Stream<Risk> drained = plan.moves().stream()
@@ -22,12 +25,23 @@ record ReplicaMigrationRisks(ClusterPicture picture, ClusterTopology after) {
                 .flatMap(source -> looksLikeFailover(source, plan)
                         ? Stream.of(new Risk.OnlySlotLeaves(source))
                         : ofDrained(source));
-        Stream<Risk> filled = plan.moves().stream()
-                .map(SlotMove::target)
-                .distinct()
-                .filter(this::attractsSpareReplica)
-                .map(Risk.SpareMigrates::new);
-        return Stream.concat(drained, filled).toList();
+        Stream<NodeId> filled = plan.moves().stream().map(SlotMove::target).filter(this::attractsSpareReplica);
+        Stream<Risk> attracting =
+                Stream.concat(filled, orphansBesideNewSpare(plan)).distinct().map(Risk.SpareMigrates::new);
+        return Stream.concat(drained, attracting).toList();
+    }
+
+    /** The masters with slots but no replica, if the plan gives another master a second replica. The new one may be the one that moves. */
+    private Stream<NodeId> orphansBesideNewSpare(Plan plan) {
+        boolean addsSpare = (plan.kind() == PlanKind.ADD_NODE || plan.kind() == PlanKind.REPLICATE)
+                && plan.steps().stream()
+                        .anyMatch(step -> step instanceof PlanStep.Replicate replicate
+                                && liveReplicas(replicate.master(), after).count() > 1);
+        return after.masters().stream()
+                .filter(master ->
+                        addsSpare && master.isUsable() && !master.slots().isEmpty() && after.has(Capability.BUS))
+                .map(ClusterNode::id)
+                .filter(master -> liveReplicas(master, after).findAny().isEmpty());
     }
 
     private Stream<Risk> ofDrained(NodeId master) {

@@ -124,6 +124,24 @@ class ReplicaRecoveryTest {
     }
 
     @Test
+    void aReplicaThatHasGoneToAnotherShardLeavesTheResumptionUnverified() {
+        ClusterTopology migrated = Clusters.change(BEFORE, id(3), node -> node.asReplicaOf(id(2)));
+        ClusterTopology failedOver = Projection.after(
+                SYNCING, plan(PlanKind.FAILOVER, new PlanStep.Failover(id(4), id(1), FailoverMode.ORDERLY)));
+
+        assertThat(doubtsOfTheWait(migrated)).containsExactly(Reason.of(PlanObstacle.REPLICA_GONE, id(3), id(1)));
+        assertThat(doubtsOfTheWait(failedOver)).isEmpty();
+        assertThat(doubtsOfTheWait(SYNCING)).isEmpty();
+    }
+
+    private static List<Reason> doubtsOfTheWait(ClusterTopology now) {
+        return RecoveryAdvisor.advise(after(1, MOVE, BEFORE), views(now, 0, 1, 2, 3, 4, 5))
+                .steps()
+                .getLast()
+                .doubts(now);
+    }
+
+    @Test
     void aRollbackToADeadMasterIsRefused() {
         List<NodeView> views = views(SYNCING, 1, 2, 3, 4, 5);
 

@@ -9,6 +9,8 @@ import java.util.Optional;
 import org.clusterarium.model.plan.BackupPlanner;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Clusters;
+import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -20,6 +22,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SuccessionTest {
@@ -69,6 +72,31 @@ class SuccessionTest {
         assertThat(afterFailure(MOVE)).isEmpty();
         cluster.die(id(2));
         assertThat(afterFailure(MOVE)).as("a third master was replaced").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLUSTERDOWN The cluster is down, true", "OOM command not allowed, false"})
+    void aMoveFromAnotherSourceGoesOnTooIfOnlyTheOutageHasStoppedIt(String error, boolean goesOn) {
+        Plan both = new Plan(
+                Plan.PlanKind.REBALANCE,
+                DeploymentIdentity.of(CLUSTER),
+                List.of(),
+                List.of(
+                        new PlanStep.MoveSlots(MOVE),
+                        new PlanStep.MoveSlots(new SlotMove(id(2), TARGET, CLUSTER.slotsOf(id(2))))));
+        Operation operation = Operation.prepare("id", both, CLUSTER, 6_000);
+        OperationState state = OperationState.of(operation)
+                .after(new OperationEvent.Begun(0))
+                .after(new OperationEvent.Begun(1))
+                .after(new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, error)))
+                .after(new OperationEvent.Failed(1, Reason.of(PlanObstacle.SAID, error)));
+        Map<Integer, PlanStep> steps =
+                Map.of(0, both.steps().get(0), 1, both.steps().get(1));
+        assertThat(Succession.of(state, steps, cluster.views())).isEmpty();
+
+        cluster.die(SOURCE);
+
+        assertThat(Succession.of(state, steps, cluster.views()).isPresent()).isEqualTo(goesOn);
     }
 
     @Test

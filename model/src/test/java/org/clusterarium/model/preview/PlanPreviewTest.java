@@ -464,6 +464,20 @@ class PlanPreviewTest {
     }
 
     @Test
+    void aMasterThatLosesItsOnlyReplicaToAnotherMayGetOneBack() {
+        for (int replicas = 1; replicas <= 2; replicas++) {
+            ClusterTopology topology = Clusters.fresh(3, 0, replicas);
+            ClusterPicture picture = ClusterPicture.of(topology);
+            NodeId moved = topology.replicasOf(id(0)).getFirst().id();
+            Plan plan = ReplicatePlanner.plan(picture, moved, Optional.of(id(1)));
+
+            assertThat(PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks())
+                    .filteredOn(new Risk.SpareMigrates(id(0))::equals)
+                    .hasSize(2 - replicas);
+        }
+    }
+
+    @Test
     void noSettingProtectsAShardWhoseOnlySlotGoesToAnEmptyMaster() {
         SlotSet slot = SlotSet.of(new SlotRange(7, 7));
         ClusterTopology fresh = Clusters.fresh(3, 2, 0);

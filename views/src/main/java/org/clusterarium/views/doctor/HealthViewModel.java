@@ -91,6 +91,11 @@ public final class HealthViewModel {
     /** Whether an operation has ended, and the survey of its result has not. Polls alone miss most risks, so they do not prove "Healthy". */
     private boolean awaitsSurvey;
 
+    /** Whether the last verdict about the present was a risk or an outage. */
+    private boolean hadTrouble;
+
+    private long recoveredMicros = Long.MIN_VALUE;
+
     private boolean isVisible;
     private long sinceJudgedMicros;
 
@@ -348,6 +353,8 @@ public final class HealthViewModel {
                 task -> background.execute(task),
                 pasts.computeIfAbsent(one.timeline(), first -> new PastFindings())));
         awaitsSurvey = false;
+        hadTrouble = false;
+        recoveredMicros = Long.MIN_VALUE;
         diagnosisState.set(State.NOTHING);
         verdict.set(Optional.empty());
     }
@@ -432,7 +439,21 @@ public final class HealthViewModel {
         boolean isUnproven =
                 awaitsSurvey && liveMonitor().isPresent() && next.health().state() == HealthState.HEALTHY;
         if (!isUnproven) {
+            noteRecovery(next.health().state(), now);
             verdict.set(Optional.of(next));
         }
+    }
+
+    private void noteRecovery(HealthState state, DeploymentSnapshot now) {
+        if (moment.live().get() && state != HealthState.UNKNOWN) {
+            boolean hasTrouble = state == HealthState.AT_RISK || state == HealthState.OUTAGE;
+            recoveredMicros = hadTrouble && !hasTrouble ? now.timeMicros() : recoveredMicros;
+            hadTrouble = hasTrouble;
+        }
+    }
+
+    /** When the last risk or outage that this page has shown ended, on the clock of the deployment; {@link Long#MIN_VALUE} if none has. */
+    public long recoveredMicros() {
+        return recoveredMicros;
     }
 }

@@ -119,10 +119,15 @@ public final class FleetViewModel {
                 .flatMap(this::state);
     }
 
-    /** Returns since when a deployment is in this state, such as "since 02:47:10"; empty if it is in another one. */
-    public String since(Deployment deployment, HealthState state, Locale language) {
+    /**
+     * Returns since when a deployment is in this state, such as "since 02:47:10"; empty if it is in another one.
+     *
+     * @param recoveredMicros it is not healthy since an earlier time. Its own page finds risks that this list does not, because it reads the slow logs
+     */
+    public String since(Deployment deployment, HealthState state, long recoveredMicros, Locale language) {
+        long earliest = state == HealthState.HEALTHY ? recoveredMicros : Long.MIN_VALUE;
         return rowIn(deployment, state)
-                .map(new FleetWords(language, ZoneId.systemDefault())::since)
+                .map(row -> new FleetWords(language, ZoneId.systemDefault()).since(row, earliest))
                 .orElse("");
     }
 

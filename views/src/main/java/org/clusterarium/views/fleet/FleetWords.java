@@ -155,21 +155,28 @@ final class FleetWords {
 
     /** Returns since when the deployment has been in its state, as far as observed. */
     String since(FleetRow row) {
-        return since(row, "sinceOrEarlier");
+        return since(row, Long.MIN_VALUE);
+    }
+
+    /** Like {@link #since(FleetRow)}, but not before this time on the clock of the deployment. */
+    String since(FleetRow row, long earliestMicros) {
+        return since(row, "sinceOrEarlier", earliestMicros);
     }
 
     /** Like {@link #since(FleetRow)}, but short enough for a cell. */
     String sinceInBrief(FleetRow row) {
-        return since(row, "sinceOrEarlier.brief");
+        return since(row, "sinceOrEarlier.brief", Long.MIN_VALUE);
     }
 
-    private String since(FleetRow row, String unsureKey) {
+    private String since(FleetRow row, String unsureKey, long earliestMicros) {
         return row.status()
                 // the risk may have begun long before the loss
                 .filter(any -> !row.hasLostKeys())
                 .map(status -> texts.get(
                         status.mayBeOlder() && status.state() != HealthState.HEALTHY ? unsureKey : "since",
-                        time(status.sinceMicros(), status.snapshot().timeMicros())))
+                        time(
+                                Math.max(earliestMicros, status.sinceMicros()),
+                                status.snapshot().timeMicros())))
                 .orElse("");
     }
 

@@ -119,7 +119,7 @@ final class HealthBannerView extends HBox {
                     .filter(shown -> moment.live().get() && shown.remote().isPresent())
                     // omit "since" while servers are silent, because that sentence has its own time
                     .filter(any -> known.silentSince().orElse(0) == 0)
-                    .map(shown -> fleet.since(shown, now, messages.locale()))
+                    .map(shown -> fleet.since(shown, now, health.recoveredMicros(), messages.locale()))
                     .orElse("");
             String name = hasLostKeys ? words.name(known.health()) : (words.name(now) + " " + since).strip();
             String reason = words.reason(

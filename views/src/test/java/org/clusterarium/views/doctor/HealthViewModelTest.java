@@ -105,6 +105,23 @@ class HealthViewModelTest {
     }
 
     @Test
+    void itRemembersWhenTheTroubleThatItShowedHasEnded() {
+        watch(SampleDeployment.START);
+        port.showing(Damage.hole());
+        health.pulse(Monitor.CALM_PAUSE_MICROS);
+        health.pulse(FRAME);
+        assertThat(state()).isNotEqualTo(HealthState.HEALTHY);
+        assertThat(health.recoveredMicros()).isEqualTo(Long.MIN_VALUE);
+
+        port.showing(SampleOperations.survey(moment.snapshot().get()));
+        health.pulse(Monitor.CALM_PAUSE_MICROS);
+        health.pulse(FRAME);
+
+        assertThat(state()).isEqualTo(HealthState.HEALTHY);
+        assertThat(health.recoveredMicros()).isEqualTo(moment.snapshot().get().timeMicros());
+    }
+
+    @Test
     void aLargeClusterThatStandsStillIsCheckedOnlyEveryFiveSeconds() {
         SampleShapes large = new SampleShapes(60, 30, 10, true).withViews();
         AtomicInteger checks = new AtomicInteger();

@@ -229,8 +229,9 @@ public final class NodeCommands {
         protected Session open(ConnectionRequest request) throws IOException {
             Session session = super.open(request);
             AbsentReplicas absent = session.absentReplicas(environment.knownServers());
-            // such a master may have been separated on purpose, so it takes part only if the user names it
-            List<NodeAddress> named = absent.masters().stream()
+            // they take part only if the user names them: a master may be separate on purpose, and a server that was
+            // gone for long may be another one
+            List<NodeAddress> named = Stream.concat(absent.masters().stream(), absent.silent().stream())
                     .filter(namedServers()::contains)
                     .map(this::address)
                     .toList();

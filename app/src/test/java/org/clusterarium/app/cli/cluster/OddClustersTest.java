@@ -76,6 +76,18 @@ class OddClustersTest {
     }
 
     @Test
+    void theSettingsOfARemovedNodeThatStillRunsDoNotCount() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1)) {
+            succeed("cluster", "remove-node", name(cluster, 0), name(cluster, 3), "--yes");
+            cluster.send(3, "CONFIG", "SET", "maxmemory", "200mb");
+
+            commands.execute("cluster", "check", name(cluster, 0), name(cluster, 3));
+
+            assertThat(commands.said()).contains(name(cluster, 1)).doesNotContain("200.0");
+        }
+    }
+
+    @Test
     void aDeadReplicaBlocksNothingAndReplicasTakeOverFromALostMajority() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 4)) {
             String seed = name(cluster, 2);

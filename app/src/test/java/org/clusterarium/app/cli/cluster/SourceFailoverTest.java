@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.HashTags;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
@@ -117,6 +118,48 @@ class SourceFailoverTest {
                     .contains("took over half-moved slots")
                     .doesNotContain("[OK]");
             assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(300));
+        }
+    }
+
+    /** The target serves no key while it imports from the dead source, so the move from the other source fails too. */
+    @Test
+    @Tag("slow")
+    void aMoveFromSeveralSourcesGoesOnWhenOneOfThemIsReplaced() {
+        Commands commands = new Commands(folder);
+        List<String> tags = List.of(TAG, HashTags.of(16_000));
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1)) {
+            for (int key = 0; key < 600; key++) {
+                cluster.send(0, "SET", key + tags.get(0), "value");
+                cluster.send(2, "SET", key + tags.get(1), "value");
+            }
+            Await.until(
+                    "the replica has all keys", () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(600)));
+            CompletableFuture<Void> death = CompletableFuture.runAsync(
+                    () -> {
+                        Await.until(
+                                "keys arrive",
+                                () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Int keys && keys.value() > 10);
+                        cluster.server(0).kill();
+                    },
+                    Thread::startVirtualThread);
+            String target = cluster.addresses().get(1).hostAndPort();
+
+            int exit = commands.execute(
+                    "cluster",
+                    "reshard",
+                    target,
+                    "--slot-ranges",
+                    "0,16000",
+                    "--to",
+                    target,
+                    "--throttle",
+                    "100",
+                    "--yes");
+
+            death.join();
+            assertThat(exit).as(commands.said()).isZero();
+            assertThat(commands.said()).contains("took over half-moved slots");
+            assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1_200));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterarium.app.engine.storage.KnownServers;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
@@ -227,6 +228,29 @@ class UnlistedServersTest {
 
         assertThat(commands.said()).contains("Leave out --shutdown");
         assertThat(promoted.ask("PING")).isEqualTo("PONG");
+    }
+
+    @Test
+    void aServerThatWasMissedGetsThePasswordOnceTheUserNamesIt() {
+        TestDeployment group = keep(TestDeployment.replicated(TestServer.REDIS_7, 1));
+        String master = name(group.server(0));
+        RedisProcess missed = group.server(1);
+        group.everywhere("ACL", "SETUSER", "dba", "on", ">secret", "+@all", "~*", "&*");
+        commands.set("REDISCLI_AUTH", "secret");
+        commands.execute("cluster", "check", master, "--user", "dba");
+        missed.ask("REPLICAOF", "NO", "ONE");
+        Await.until(
+                "the master has dropped it", () -> group.server(0).ask("INFO").contains("connected_slaves:0"));
+        KnownServers.in(folder.resolve("state")).note(List.of(master));
+        commands.execute("cluster", "check", master, "--user", "dba");
+        assertThat(commands.said()).contains("Server " + name(missed) + " is missing");
+
+        String replicate = "cluster replicate %1$s %2$s --master-id %1$s --user dba --yes --lose-writes";
+        assertThat(commands.execute(replicate.formatted(master, name(missed)).split(" ")))
+                .as(commands.said())
+                .isZero();
+
+        assertThat(missed.ask("INFO", "replication")).contains("master_link_status:up");
     }
 
     @Test

@@ -152,8 +152,14 @@ public final class Inspector {
         SlotSet inQuestion = merged.has(Capability.SLOTS)
                 ? SlotHoldings.slotsInQuestion(views).plus(disputed(views, merged))
                 : SlotSet.EMPTY;
-        nodes = answers.size();
-        List<Details> details = details(answers, answer -> {
+        // a node that was removed from its cluster can still answer, but its settings and keys no longer count
+        List<NodeObservation> members = answers.stream()
+                .filter(answer -> !merged.has(Capability.BUS)
+                        || merged.isUnformed()
+                        || answer.id().flatMap(merged::node).isPresent())
+                .toList();
+        nodes = members.size();
+        List<Details> details = details(members, answer -> {
             Details reported = inspectNode(answer, merged, inQuestion, measures);
             progress.reached(new SurveyProgress.Counts(nodesDone.incrementAndGet(), nodes, queryCount.get()));
             return reported;

@@ -91,9 +91,8 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
             boolean isLinked = master.isPresent()
                     && replica.filter(info -> !info.master() && info.masterLinkUp())
                             .isPresent();
-            if (isLinked && hasMigrated(io)) {
-                io.progress().verifications =
-                        List.of(Verification.passed(PlanObstacle.CHECKED_MIGRATED, step.replica()));
+            if (isLinked && hasMigrated(io, master.orElseThrow())) {
+                acceptMigration(io);
                 return replica.orElseThrow();
             }
             if (context.isCluster()
@@ -120,18 +119,29 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
         }
     }
 
-    /**
-     * Whether the cluster has moved the former master of a failover to a master that had no replica ({@code cluster.c}, clusterHandleSlaveMigration). The
-     * failover is complete then. Other plans need the replica where they have put it.
-     */
-    private boolean hasMigrated(StepIo io) {
+    /** Whether the cluster has moved the replica to a master that had no replica ({@code cluster.c}, clusterHandleSlaveMigration). */
+    private boolean hasMigrated(StepIo io, NodeInfo plannedMaster) {
+        // in other plans, the replica of a demoted master follows its successor
         return context.isCluster()
-                && context.plan().kind() == PlanKind.FAILOVER
+                && (context.plan().kind() == PlanKind.FAILOVER || plannedMaster.master())
                 && ownEntry(io)
                         .masterId()
                         .filter(master -> !master.equals(step.master())
+                                && !context.replicasOf(step.master()).contains(master)
                                 && context.replicasOf(master).isEmpty())
                         .isPresent();
+    }
+
+    /** A failover is complete, wherever its former master has gone. Other plans need the replica where they have put it, and waiting cannot help. */
+    private void acceptMigration(StepIo io) {
+        Verification moved = Verification.passed(PlanObstacle.CHECKED_MIGRATED, step.replica());
+        if (context.plan().kind() != PlanKind.FAILOVER) {
+            blocker().lift(io);
+            throw new RefusedException(
+                    PlanObstacle.SAID,
+                    List.of(Reason.of(PlanObstacle.REPLICA_GONE, step.replica(), step.master()), moved.what()));
+        }
+        io.progress().verifications = List.of(moved);
     }
 
     private Question info(NodeId node) {

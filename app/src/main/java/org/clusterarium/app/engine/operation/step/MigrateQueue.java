@@ -82,6 +82,11 @@ final class MigrateQueue {
         }
     }
 
+    /** Whether a target has answered since its last timeout, if it had one. */
+    boolean isResponsive(NodeId target) {
+        return !unresponsive.contains(target);
+    }
+
     /** Sends what may be sent now. */
     void send() {
         withholdFromUnresponsive();

@@ -22,6 +22,7 @@ import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
@@ -48,6 +49,7 @@ final class PipelineDriver implements StepIo.Machine {
     private boolean isSourceChecked;
 
     private boolean isRestartChecked;
+    private boolean isFailoverChecked;
 
     /** Why the target gave no view for the next wave. Its requests then count as failed attempts, and are not sent. */
     private Optional<NodeReply> missingView = Optional.empty();
@@ -66,7 +68,7 @@ final class PipelineDriver implements StepIo.Machine {
 
     @Override
     public boolean send() {
-        if (awaitsEvictionCheck() || awaitsRestartCheck() || awaitsSourceCheck()) {
+        if (awaitsEvictionCheck() || awaitsRestartCheck() || awaitsSourceCheck() || awaitsFailoverCheck()) {
             return false;
         }
         MigrateQueue queue = context.queue(move.source());
@@ -92,6 +94,7 @@ final class PipelineDriver implements StepIo.Machine {
         if (!wave.isEmpty()) {
             isSourceChecked = false;
             isRestartChecked = false;
+            isFailoverChecked = false;
         }
         return wave;
     }
@@ -159,6 +162,42 @@ final class PipelineDriver implements StepIo.Machine {
         } else if (HangWatch.hasFailed(move.source(), view)) {
             pipeline.failOpenSlots(Reason.of(PlanObstacle.OWNER_DEAD, move.source()));
         }
+    }
+
+    /**
+     * A target ignores gossip about slots that it imports. If their source was replaced, the target serves no key until this attempt has ended and the next
+     * one tells it the successor. Retries would only prolong that, also those of a move from another source. {@link HangWatch} ends the wait for a source that hangs.
+     */
+    private boolean awaitsFailoverCheck() {
+        if (!isFailoverChecked
+                && pipeline.isAboutToRetry()
+                && context.withHungNodes().isUsable(move.source())
+                && context.now().nodes().stream().anyMatch(ClusterNode::isReplica)
+                && context.queue(move.source()).isResponsive(move.target())) {
+            isFailoverChecked = true;
+            isChecking = true;
+            context.gateway()
+                    .sendAll(context.addressOf(move.target()), List.of(ServerQuery.VIEW))
+                    .thenApply(this::replacedOwner)
+                    .exceptionally(unanswered -> Optional.empty())
+                    .thenAcceptAsync(
+                            lost -> {
+                                lost.ifPresent(pipeline::failOpenSlots);
+                                isChecking = false;
+                            },
+                            context.inbox());
+        }
+        return isChecking;
+    }
+
+    private Optional<Reason> replacedOwner(List<NodeReply> viewOfTarget) {
+        return ServerQuery.views(viewOfTarget).stream()
+                .flatMap(view -> view.topology().masters().stream()
+                        .filter(master -> !master.slots().isEmpty()
+                                && HangWatch.hasFailed(master.id(), view.topology())
+                                && context.isReplaced(master.id(), view.topology())))
+                .findFirst()
+                .map(lost -> Reason.of(PlanObstacle.OWNER_DEAD, lost.id()));
     }
 
     /** An open slot must be completed, so no more are opened until the target has shown that the last keys evicted none. */

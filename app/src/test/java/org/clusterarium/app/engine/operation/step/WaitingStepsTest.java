@@ -166,7 +166,8 @@ class WaitingStepsTest {
         assertThat(failover.isComplete()).isTrue();
         assertThat(failover.progress().verifications())
                 .containsExactly(Verification.passed(PlanObstacle.CHECKED_MIGRATED, AWAY));
-        assertThat(other.failure()).isPresent();
+        assertThat(other.failure().orElseThrow().text())
+                .contains("is no longer a replica of", "to a master that had no replica");
     }
 
     @Test
