@@ -89,7 +89,8 @@ class HistoryViewModelTest {
         assertThat(words.answer(review))
                 .isEqualTo("One incident in the last 24 hours: writes stopped for 5.9 s on 14 Nov at 23:13.");
         assertThat(words.detail(review))
-                .isEqualTo("It ended on 14 Nov at 23:13. The figures cover 15 h of 24 h. The rest is unknown.");
+                .isEqualTo(
+                        "The whole incident ended on 14 Nov at 23:13. The figures cover 15 h of 24 h. The rest is unknown.");
         assertThat(new HistoryWords(Locale.SIMPLIFIED_CHINESE, BERLIN).answer(review))
                 .isEqualTo("最近 24 小时发生 1 起事故：11月14日 23:13 写入中断 5.9 s。");
         assertThat(viewModel.forecast().get()).contains(new MemoryForecast.TooEarly(1));

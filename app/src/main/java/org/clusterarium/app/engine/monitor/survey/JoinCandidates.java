@@ -63,7 +63,18 @@ public final class JoinCandidates {
 
     /** Checks a server that is to join the given deployment, which may be a cluster or not. Refuses it like {@link #ask(NodeAddress, Function)}. */
     public EmptyNode ask(ClusterTopology others, NodeAddress address, Function<NodeAddress, String> hostOf) {
-        return others.has(Capability.BUS) ? ask(address, hostOf) : askServer(address, hostOf);
+        if (!others.has(Capability.BUS)) {
+            return askServer(address, hostOf);
+        }
+        // the advice for a node of another cluster is CLUSTER RESET, which would harm this one
+        ClusterTopology view = view(address, address.hostAndPort());
+        view.myself()
+                .filter(self -> view.nodes().size() > 1)
+                .flatMap(self -> others.node(self.id()))
+                .ifPresent(member -> {
+                    throw new RefusedException(PlanObstacle.ALREADY_MEMBER, member.id());
+                });
+        return ask(address, hostOf);
     }
 
     /**

@@ -132,7 +132,7 @@ class OperationServiceTest {
                     .hasMessageContaining("cluster-enabled");
             assertThatThrownBy(() -> done(
                             operations.inspection().candidate(cluster.server(1).address())))
-                    .hasMessageContaining("already belongs to a cluster");
+                    .hasMessageContaining("already in the cluster");
             EmptyNode newcomer = done(operations.inspection().candidate(empty.address()));
 
             run(operations, AddNodePlanner.asMaster(picture(operations), newcomer, Optional.empty()));
