@@ -107,9 +107,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         private StepRevision reset(NodeId node) {
             SlotSet owned = then.slotsOf(node);
             boolean isThere = now.node(node).map(ClusterNode::isUsable).orElse(true);
-            return !isThere
-                    ? notNeeded()
-                    : owned.isEmpty() ? runAs(step) : blocked(PlanObstacle.OWNS_BY_NOW, node, owned);
+            return !isThere ? notNeeded() : owned.isEmpty() ? runAs(step) : ownsSlots(node, owned);
         }
 
         /** Revises a meet. If the planned contact is gone, any other member will do. */
@@ -134,7 +132,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             }
             SlotSet owned = then.slotsOf(node);
             if (!owned.isEmpty()) {
-                return blocked(PlanObstacle.OWNS_BY_NOW, node, owned);
+                return ownsSlots(node, owned);
             }
             return Successor.of(replicate.master(), before, then)
                     .map(ClusterNode::id)
@@ -192,7 +190,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             NodeId node = forget.node();
             SlotSet owned = then.slotsOf(node);
             if (!owned.isEmpty()) {
-                return blocked(PlanObstacle.OWNS_BY_NOW, node, owned);
+                return ownsSlots(node, owned);
             }
             if (then.replicasOf(node).stream().anyMatch(ClusterNode::isUsable)) {
                 return blocked(PlanObstacle.GHOST_FOLLOWED, node);
@@ -250,6 +248,11 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         /** Whether a former member has been forgotten by all nodes. New nodes of the plan that have not joined yet do not count. */
         private boolean isGone(NodeId node) {
             return before.node(node).isPresent() && then.node(node).isEmpty();
+        }
+
+        /** Names the slots that the node has at present. Earlier steps may add to them. */
+        private StepRevision ownsSlots(NodeId node, SlotSet atItsTurn) {
+            return blocked(PlanObstacle.OWNS_BY_NOW, node, now.slotsOf(node).isEmpty() ? atItsTurn : now.slotsOf(node));
         }
 
         private StepRevision notNeeded() {

@@ -2,9 +2,11 @@ package org.clusterarium.model.operation;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /** Finds the node that has replaced a master since an operation was prepared. */
 public final class Successor {
@@ -12,7 +14,7 @@ public final class Successor {
 
     /**
      * The node itself while it is a living master; the master that it follows since it was replaced; or the one of its former replicas that is a
-     * master now. Empty if there is none, or if several claim the place, and for a node that {@link #hasGivenAllSlots has given all its slots away}.
+     * master now. That can also be a spare replica that has migrated to it. Empty if there is none, or if several claim the place, and for a node that {@link #hasGivenAllSlots has given all its slots away}.
      *
      * @param before the cluster when the operation was prepared
      */
@@ -24,11 +26,32 @@ public final class Successor {
                             .filter(ClusterNode::isUsable)
                             .filter(master -> !wasAlreadyMaster(master, before)));
         }
-        List<ClusterNode> successors = before.replicasOf(node).stream()
-                .flatMap(replica -> now.node(replica.id()).stream())
-                .filter(replica -> replica.isMaster() && replica.isUsable())
+        SlotSet owned = before.slotsOf(node);
+        boolean hasKeptSlots = !now.slotsOf(node).and(owned).isEmpty();
+        // a replica that has migrated can be the successor of another master
+        List<ClusterNode> successors = promoted(before.replicasOf(node).stream(), now)
+                .filter(heir -> !hasKeptSlots
+                        || heir.slots().isEmpty()
+                        || !heir.slots().and(owned).isEmpty())
                 .toList();
+        if (successors.isEmpty() && !hasKeptSlots) {
+            successors = promoted(replicasOfLivingMasters(before, now), now)
+                    .filter(heir -> !heir.slots().and(owned).isEmpty())
+                    .toList();
+        }
         return successors.size() == 1 ? Optional.of(successors.get(0)) : Optional.empty();
+    }
+
+    private static Stream<ClusterNode> promoted(Stream<ClusterNode> replicas, ClusterTopology now) {
+        return replicas.flatMap(replica -> now.node(replica.id()).stream())
+                .filter(replica -> replica.isMaster() && replica.isUsable());
+    }
+
+    /** If one of these is a master now, the cluster has first moved it to a master without replicas ({@code cluster.c}, clusterHandleSlaveMigration). */
+    private static Stream<ClusterNode> replicasOfLivingMasters(ClusterTopology before, ClusterTopology now) {
+        return now.masters().stream()
+                .filter(ClusterNode::isUsable)
+                .flatMap(master -> before.replicasOf(master.id()).stream());
     }
 
     /**

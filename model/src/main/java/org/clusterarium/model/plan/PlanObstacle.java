@@ -235,7 +235,7 @@ public enum PlanObstacle {
     TRIAL_NO_CONNECTIONS("it has almost no free connections"),
     TRIAL_NO_WRITES("it refuses writes"),
     TRIAL_LOSES_REPLICA("it has lost a replica"),
-    CHECK_FOUND_DONE("slots had moved before the operation was resumed, so their keys were not compared"),
+    CHECK_FOUND_DONE("slots had moved before an interruption, so their keys were not compared"),
     CHECK_WRITES_IN_PAUSE("node {0} accepted writes although it should have paused them. The new master may lack them"),
     CHECK_EARLIER_LOSS("a roll-back does not bring lost keys back. Before it, {0}"),
     LOSS_REPEATS(
@@ -357,7 +357,7 @@ public enum PlanObstacle {
     CHECK_NOT_FORGOTTEN("{0} was down, and may bring {1} back when it returns. Remove {1} again in that case"),
     CHECK_TARGET_RESTARTED("{0} has restarted or was replaced in this time, so some of its keys may be lost"),
     CHECK_UNANSWERED("{0} did not answer the check: {1}"),
-    CHECK_REPLICA_BEHIND("replica {0} has not caught up, so it is not known whether it has the moved keys"),
+    CHECK_REPLICA_BEHIND("replica {0} was behind at the check, so it is not known whether it has the moved keys"),
     CHECK_FEWER_KEYS("{0} keys were expected, and {1} were found. Some may be lost, expired, or deleted by clients"),
     CHECK_NAMES_MISSING(
             "{0} of {1} keys that were looked up by name are missing, such as {2}. They are lost, unless clients deleted them"),
@@ -408,7 +408,7 @@ public enum PlanObstacle {
     STILL_PINNED("{0} may still have cluster-allow-replica-migration no. It was yes before this operation"),
     NOT_PINNED(
             "{0} did not answer, and may follow the receiver when it returns. A failover during that sync can lose all keys there"),
-    FOLLOWS_RECEIVER("{0} now follows the receiver. Until its sync ends, a failover can lose all keys there"),
+    FOLLOWS_RECEIVER("{0} now follows another master. If it still syncs, a failover can lose all keys there"),
     REPLICA_NOT_MOVED("{0} gave no usable answer, and did not become a replica of {1}"),
     SERVED_HALF_MOVED("{0} took over half-moved slots. Writes to them may be lost, and deleted keys may be back"),
     KEYS_UNCONFIRMED("{0} did not confirm some keys in time. If clients deleted them meanwhile, they may be back"),

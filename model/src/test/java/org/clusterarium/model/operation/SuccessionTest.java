@@ -17,6 +17,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -54,6 +55,24 @@ class SuccessionTest {
         assertThat(afterFailure(MOVE)).contains(new Succession(Optional.of(TARGET)));
         cluster.hang(id(4));
         assertThat(afterFailure(MOVE)).as("its replica hangs, too").isEmpty();
+    }
+
+    @Test
+    void aSpareReplicaSucceedsTheMasterThatItHasMigratedTo() {
+        cluster.die(id(4));
+        cluster.wander(id(3), TARGET);
+        cluster.die(TARGET);
+        assertThat(successorOf(TARGET)).contains(id(3));
+        assertThat(successorOf(SOURCE)).contains(SOURCE);
+
+        cluster.hang(SOURCE);
+
+        assertThat(successorOf(SOURCE)).as("its former replica has other slots").isEmpty();
+    }
+
+    private Optional<NodeId> successorOf(NodeId master) {
+        return Successor.of(master, CLUSTER, RecoveryAdvisor.mergeSuspectingSilent(cluster.views()))
+                .map(ClusterNode::id);
     }
 
     @Test

@@ -31,7 +31,7 @@ class EmptiedMasterTest {
             succeed(commands, "reshard", seed, "--slot-ranges", "10922-16383", "--to", seed, "--yes");
             assertThat(commands.out())
                     .containsPattern("WARNING.* may follow the receiver")
-                    .containsPattern("Not verified:.* now follows the receiver")
+                    .containsPattern("Not verified:.* now follows another master")
                     .doesNotContain("[OK]");
             Await.until(
                     () -> "it follows",

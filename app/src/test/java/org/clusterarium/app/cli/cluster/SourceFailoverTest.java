@@ -165,6 +165,37 @@ class SourceFailoverTest {
 
     @Test
     @Tag("slow")
+    void aReplicaOfTheSourceThatTakesOverAnotherShardDoesNotStopTheMove() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1, "--repl-diskless-sync-delay", "0")) {
+            IntStream.range(0, 1_000).forEach(key -> cluster.send(0, "SET", key + TAG, "value"));
+            String third = cluster.send(2, "CLUSTER", "MYID").text().orElseThrow();
+            CompletableFuture<Void> failover = CompletableFuture.runAsync(
+                    () -> {
+                        Await.until(
+                                "keys arrive",
+                                () -> cluster.send(1, "DBSIZE") instanceof NodeReply.Int keys && keys.value() > 10);
+                        cluster.send(3, "CLUSTER", "REPLICATE", third);
+                        Await.until(
+                                "it has synced",
+                                () -> cluster.server(2).ask("INFO").contains("state=online"));
+                        cluster.send(3, "CLUSTER", "FAILOVER", "TAKEOVER");
+                    },
+                    Thread::startVirtualThread);
+            String target = cluster.addresses().get(1).hostAndPort();
+
+            int exit = commands.execute(
+                    "cluster", "reshard", target, "--slot-ranges", "0", "--to", target, "--throttle", "100", "--yes");
+
+            failover.join();
+            assertThat(cluster.server(3).ask("CLUSTER", "NODES")).contains("myself,master");
+            assertThat(exit).as(commands.said()).isZero();
+            assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1_000));
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void writesToTheSuccessorOfAHangingSourceSurviveTheMove() {
         Commands commands = new Commands(folder);
         List<String> tags = IntStream.range(0, 60_000)

@@ -224,15 +224,29 @@ public final class StepContext {
     boolean isReplaced(NodeId master, ClusterTopology view) {
         return replicasOf(master).stream()
                 .flatMap(replica -> view.node(replica).stream())
-                .anyMatch(node -> node.isMaster() && hasUnplannedSlots(node));
+                .anyMatch(
+                        node -> node.isMaster() && hasUnplannedSlots(node) && !hasReplacedAnother(node, master, view));
     }
 
     /** A rollback can make a replica a master again, and give it slots. That is no failover. */
     private boolean hasUnplannedSlots(ClusterNode node) {
-        SlotSet planned = SlotSet.union(plan.moves().stream()
-                .filter(move -> move.target().equals(node.id()))
+        return !node.slots().minus(slotsPlannedFor(node.id())).isEmpty();
+    }
+
+    /** The cluster can move a spare replica to another master, which then fails. The replica gets slots that were never meant for its first master. */
+    private boolean hasReplacedAnother(ClusterNode replica, NodeId firstMaster, ClusterTopology view) {
+        SlotSet unexpected = replica.slots().minus(slotsPlannedFor(firstMaster));
+        return now.masters().stream()
+                .filter(other -> !other.id().equals(firstMaster)
+                        && !other.slots().and(unexpected).isEmpty())
+                .flatMap(other -> view.node(other.id()).stream())
+                .anyMatch(other -> !other.isMaster() || !other.isUsable());
+    }
+
+    private SlotSet slotsPlannedFor(NodeId target) {
+        return SlotSet.union(plan.moves().stream()
+                .filter(move -> move.target().equals(target))
                 .map(SlotMove::slots));
-        return !node.slots().minus(planned).isEmpty();
     }
 
     StepTime time() {
