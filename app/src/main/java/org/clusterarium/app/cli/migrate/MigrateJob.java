@@ -79,7 +79,7 @@ final class MigrateJob {
         if (switches) {
             printLines(words.switchPlan(preview, command.redirect));
         } else if (command.switchAsked) {
-            printLines(List.of("The applications were already switched to " + target.name() + "."));
+            printLines(List.of("There is nothing to switch: the migration already copies from " + target.name() + "."));
         }
         if (!obstacles.isEmpty()) {
             return console.failed(

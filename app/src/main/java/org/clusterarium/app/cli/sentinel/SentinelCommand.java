@@ -9,7 +9,9 @@ import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
@@ -119,7 +121,26 @@ public abstract class SentinelCommand extends OperationCommand {
 
         @Override
         Plan steps(Surveyed cluster) {
+            if (!cluster.session().troubles().isEmpty()) {
+                requireSameRoles(cluster.session());
+            }
             return SentinelPlanner.failOver(cluster.picture(), master(cluster), replica.map(cluster::node));
+        }
+
+        /** The wait for a master that hangs can outlast its failover. The first answers then contradict the Sentinels, and a new plan would fail over again. */
+        private static void requireSameRoles(Session session) {
+            for (NodeObservation first : session.answers()) {
+                Optional<NodeInfo> now = session.ask(first.address(), "INFO", "replication")
+                        .text()
+                        .map(NodeInfo::parse);
+                if (now.filter(info -> info.master() != first.info().master()
+                                || !info.masterAddress().equals(first.info().masterAddress()))
+                        .isPresent()) {
+                    throw new IllegalStateException(first.address().hostAndPort()
+                            + " has just changed its role, so the Sentinels have probably failed over already."
+                            + " Nothing was changed. See sentinel check.");
+                }
+            }
         }
     }
 

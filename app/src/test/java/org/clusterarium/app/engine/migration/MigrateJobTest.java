@@ -80,7 +80,7 @@ class MigrateJobTest {
             cluster.run("RPUSH list c; SADD set a");
             refused(old, cluster, "--yes", "already begun", "--resume");
             done(old, cluster, "--yes --resume --switch");
-            assertThat(commands.out()).contains("already switched");
+            assertThat(commands.out()).contains("nothing to switch");
             done(cluster, old, "--yes --resume --switch --json");
             assertThat(commands.out()).contains("\"switches\":2", "\"copiedKeys\":0", "\"differences\":0");
             assertThat(old.content()).hasSize(3).isEqualTo(cluster.content());

@@ -54,6 +54,14 @@ final class FailoverLeader {
         return leader.hostAndPort();
     }
 
+    /** Whether the leader names another master than this one by now. */
+    boolean hasReplaced(StepIo io, NodeAddress master) {
+        return SentinelReplyParser.address(
+                        io.ask(leader, NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", step.name())))
+                .filter(named -> !named.hostAndPort().equals(master.hostAndPort()))
+                .isPresent();
+    }
+
     /** Sends SENTINEL FAILOVER to one Sentinel after the other, until one accepts it. Returns the last reply. */
     NodeReply sendFailover(StepIo io) {
         NodeReply reply = NodeReply.Unreachable.CLOSED;

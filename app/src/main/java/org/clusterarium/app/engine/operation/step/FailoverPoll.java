@@ -81,8 +81,8 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
         return masterInfo().filter(info -> !ServerRole.follows(info, replica)).isEmpty();
     }
 
-    boolean allNameReplica() {
-        return reportedMasters().stream().allMatch(address -> isSame(address, replica));
+    boolean allName(NodeAddress server) {
+        return reportedMasters().stream().allMatch(address -> isSame(address, server));
     }
 
     /** Whether the replica has all that the master has written. Both must have answered. */

@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,11 +10,13 @@ import org.clusterarium.app.engine.monitor.survey.SentinelTrials;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Premises;
 import org.clusterarium.model.plan.Reason;
@@ -61,7 +64,7 @@ final class SentinelFailoverStep implements Step {
     private final SentinelStep.FailOver step;
     private final FailoverLeader leader;
 
-    /** The master to replace. If the plan lets the Sentinels choose the replica, it is the master that they name now. */
+    /** The master to replace. In a rollback of a failover whose replica the Sentinels chose, it is the master that they name now. */
     private NodeId master;
 
     private NodeAddress replica;
@@ -143,7 +146,13 @@ final class SentinelFailoverStep implements Step {
     private FailoverPoll findMaster(StepIo io) {
         FailoverPoll poll = poll(io, false);
         while (step.isOpen() && poll.thirdMaster().isPresent()) {
-            master = AddressId.of(poll.thirdMaster().get());
+            NodeAddress named = poll.thirdMaster().get();
+            if (context.plan().kind() == Plan.PlanKind.UNDO) {
+                master = AddressId.of(named);
+            } else if (poll.allName(named)) {
+                // they have failed over by themselves, and a second failover would replace a healthy master
+                replica = named;
+            }
             requireTimeLeft(io);
             io.sleep(StepIo.POLL_INTERVAL);
             poll = poll(io, false);
@@ -175,6 +184,10 @@ final class SentinelFailoverStep implements Step {
      */
     private boolean startFailover(StepIo io, WritePause pause, FailoverPoll poll) {
         if (step.mode() != FailoverMode.ORDERLY || poll.masterInfo().isEmpty()) {
+            // the wait for a master that hangs can outlast the Sentinels' own failover
+            if (MigrateCommand.isTimeout(poll.replies().get(1)) && leader.hasReplaced(io, poll.master())) {
+                return true;
+            }
             NodeReply reply = leader.sendFailover(io);
             if (hasNoGoodReplica(reply)) {
                 leader.requireRecentLink(io, poll);
@@ -329,7 +342,7 @@ final class SentinelFailoverStep implements Step {
         if (!poll.isMasterDemoted()) {
             new RoleFiles(io).change(context.addressOf(master), ServerRole.follow(replica));
         }
-        return poll.isMasterDemoted() && poll.allNameReplica();
+        return poll.isMasterDemoted() && poll.allName(poll.replica());
     }
 
     /**
@@ -402,8 +415,19 @@ final class SentinelFailoverStep implements Step {
     private FailoverPoll poll(StepIo io, boolean hasTimeout) {
         List<Question> questions =
                 FailoverPoll.questions(replica, context.addressOf(master), step.name(), leader.sentinels());
-        return new FailoverPoll(
-                replica, context.addressOf(master), hasTimeout ? io.askWithTimeout(questions) : io.askAll(questions));
+        if (hasTimeout || step.mode() == FailoverMode.ORDERLY) {
+            return new FailoverPoll(
+                    replica,
+                    context.addressOf(master),
+                    hasTimeout ? io.askWithTimeout(questions) : io.askAll(questions));
+        }
+        // a master that the plan takes for down may hang. It must neither use up the time of the step, nor let the
+        // other answers age
+        List<Question> others = new ArrayList<>(questions);
+        NodeReply ofMaster = io.askWithTimeout(List.of(others.remove(1))).getFirst();
+        List<NodeReply> replies = new ArrayList<>(io.askAll(others));
+        replies.add(1, ofMaster);
+        return new FailoverPoll(replica, context.addressOf(master), replies);
     }
 
     /** Refuses a replica that its master lists under another name than the Sentinels do. They list it twice within ten seconds, perhaps in the middle of the failover. */

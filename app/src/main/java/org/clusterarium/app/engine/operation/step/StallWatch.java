@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.operation.step;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Names the ends of a move that do not answer while the move stands still. The step itself may have no open question to a target that hangs, because the source
+ * Names the ends of a move that do not answer, or serve no keys, while the move stands still. The step itself may have no open question to a target that hangs, because the source
  * sends the keys. Changes nothing. Belongs to the runner's thread.
  */
 final class StallWatch {
@@ -70,11 +71,22 @@ final class StallWatch {
         return io.context()
                 .gateway()
                 .sendOnSeparateConnection(io.context().addressOf(end), PING)
-                .thenApply(reply -> reply instanceof NodeReply.Nil || !reply.answered())
-                .exceptionally(notSent -> false)
-                .thenApply(isSilent -> Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, end, PING.words()))
-                        .filter(any -> isSilent))
+                .thenCompose(reply -> reply instanceof NodeReply.Nil || !reply.answered()
+                        ? CompletableFuture.completedStage(
+                                Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, end, PING.words())))
+                        : outage(end))
+                .exceptionally(notSent -> Optional.empty())
                 .toCompletableFuture();
+    }
+
+    /** No key moves while an end considers the cluster down, even if the lost master has no part in the move. */
+    private CompletionStage<Optional<Reason>> outage(NodeId end) {
+        return io.context()
+                .gateway()
+                .sendOnSeparateConnection(io.context().addressOf(end), NodeCommand.of("CLUSTER", "INFO"))
+                .thenApply(reply -> reply.text()
+                        .filter(info -> info.contains("cluster_state:fail"))
+                        .map(down -> Reason.of(PlanObstacle.SERVES_NOT_YET, end)));
     }
 
     private void report(List<Reason> silences) {

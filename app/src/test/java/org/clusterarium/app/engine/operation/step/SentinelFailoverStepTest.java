@@ -34,10 +34,12 @@ class SentinelFailoverStepTest {
     private static final NodeId REPLICA = new NodeId("b".repeat(40));
     private static final String MASTER_HOST = "10.0.0.1";
     private static final String REPLICA_HOST = "10.0.0.2";
+    private static final String THIRD_HOST = "10.0.0.5";
 
     private final ManualTime time = new ManualTime();
     private final Server master = new Server("");
     private final Server replica = new Server(MASTER_HOST);
+    private final Server third = new Server("");
     private final Sentinel first = new Sentinel();
     private final Sentinel second = new Sentinel();
     private final List<List<String>> pipelines = new ArrayList<>();
@@ -213,6 +215,21 @@ class SentinelFailoverStepTest {
         assertThat(step.progress().verifications).isEmpty();
     }
 
+    @Test
+    void aDeadMasterThatTheSentinelsHaveReplacedNeedsNoSecondFailover() {
+        master.isSilent = true;
+        replica.follows = THIRD_HOST;
+        first.names = THIRD_HOST;
+        second.names = THIRD_HOST;
+
+        RunningStep step = start(FailoverMode.FORCE, true);
+        time.pass(5);
+
+        assertThat(first.isBusy).isFalse();
+        assertThat(step.isComplete()).as("%s", step.failure()).isTrue();
+        assertThat(third.follows).isEmpty();
+    }
+
     private void promote() {
         replica.follows = "";
         for (Sentinel sentinel : List.of(first, second)) {
@@ -222,6 +239,10 @@ class SentinelFailoverStepTest {
     }
 
     private RunningStep start() {
+        return start(FailoverMode.ORDERLY, false);
+    }
+
+    private RunningStep start(FailoverMode mode, boolean isOpen) {
         StepContext context = new StepContext(
                 new OperationContext(new Network(), SecretSupplier.NONE, (node, sink) -> 0, Path.of(""), time),
                 new Plan(Plan.PlanKind.FAILOVER, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of()),
@@ -234,10 +255,7 @@ class SentinelFailoverStepTest {
         List<NodeAddress> sentinels = List.of(NodeAddress.of("10.0.0.3", 26379), NodeAddress.of("10.0.0.4", 26379));
         return RunningStep.start(
                 context,
-                Step.of(
-                        context,
-                        new SentinelStep.FailOver(
-                                "shop", REPLICA, MASTER, FailoverMode.ORDERLY, 100, false, sentinels)));
+                Step.of(context, new SentinelStep.FailOver("shop", REPLICA, MASTER, mode, 100, isOpen, sentinels)));
     }
 
     private static NodeReply array(String... words) {
@@ -314,6 +332,7 @@ class SentinelFailoverStepTest {
             return switch (node.host()) {
                 case MASTER_HOST -> CompletableFuture.completedStage(master.reply(command));
                 case REPLICA_HOST -> CompletableFuture.completedStage(replica.reply(command));
+                case THIRD_HOST -> CompletableFuture.completedStage(third.reply(command));
                 case "10.0.0.3" -> first.answer(command);
                 default -> second.answer(command);
             };

@@ -118,6 +118,10 @@ class WaitingStepsTest {
         clock.pass(2);
         assertThat(step.awaited().map(Reason::text)).contains("node " + AWAY + " does not answer: PING");
 
+        pong.set(NodeReply.Text.of("cluster_state:fail"));
+        clock.pass(2);
+        assertThat(step.awaited().orElseThrow().text()).contains("considers the cluster down");
+
         pong.set(NodeReply.Text.of("PONG"));
         clock.pass(2);
         assertThat(step.awaited()).isEmpty();
