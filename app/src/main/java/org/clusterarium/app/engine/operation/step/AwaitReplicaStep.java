@@ -132,7 +132,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                         .isPresent();
     }
 
-    /** A failover is complete, wherever its former master has gone. Other plans need the replica where they have put it, and waiting cannot help. */
+    /** A failover is complete even if its former master has migrated. Other plans need the replica at the planned master, and waiting cannot help. */
     private void acceptMigration(StepIo io) {
         Verification moved = Verification.passed(PlanObstacle.CHECKED_MIGRATED, step.replica());
         if (context.plan().kind() != PlanKind.FAILOVER) {
