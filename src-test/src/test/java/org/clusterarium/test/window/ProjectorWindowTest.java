@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
@@ -111,12 +113,28 @@ class ProjectorWindowTest {
             Await.until("two minutes are simulated", 180, () -> original.nowMicros() >= start + 120 * SECOND);
 
             // no run waits at this moment, so the past is simulated again
-            window.onFx(() -> fork(window, original, start + 90 * SECOND));
-            window.awaitText("notice", "%");
-            window.onFx(((ButtonBase) window.node("notice-step"))::fire);
+            window.onFx(() -> {
+                fork(window, original, start + 90 * SECOND);
+                // at once, because a quick machine ends the simulation before a poll sees its notice
+                window.window()
+                        .onWindowThread(() -> window.window()
+                                .notice()
+                                .get()
+                                .orElseThrow()
+                                .step()
+                                .orElseThrow()
+                                .run()
+                                .run());
+            });
 
-            window.onFx(() -> fork(window, original, start + 100 * SECOND));
-            window.awaitText("notice", "%");
+            List<String> notices = new CopyOnWriteArrayList<>();
+            window.onFx(() -> {
+                fork(window, original, start + 100 * SECOND);
+                window.window()
+                        .notice()
+                        .addListener((property, before, now) -> now.ifPresent(notice -> notices.add(notice.text())));
+            });
+            Await.until("progress is shown", 180, () -> notices.stream().anyMatch(text -> text.contains("%")));
             window.picture("future-progress");
             Await.until("the future is shown", 180, () -> shown(window) != original);
             Deployment future = shown(window);
