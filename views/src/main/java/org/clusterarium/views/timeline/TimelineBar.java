@@ -39,6 +39,9 @@ public final class TimelineBar extends HBox {
     private final ChoiceBox<Double> speed = new ChoiceBox<>();
     private final Button step;
 
+    /** The box fires its action for every new value. The full speed of a step must not count as the user's choice. */
+    private boolean isSetByProgram;
+
     /** @param clock the control that shows the displayed time */
     public TimelineBar(TimelineViewModel viewModel, Node clock, Locale language) {
         this.viewModel = viewModel;
@@ -98,7 +101,9 @@ public final class TimelineBar extends HBox {
     private void offerSpeeds() {
         boolean isSimulation = viewModel.moment().clock().isPresent();
         step.setVisible(isSimulation);
+        isSetByProgram = true;
         speed.getItems().setAll(viewModel.speeds());
+        isSetByProgram = false;
         speed.setTooltip(new Tooltip(messages.get(isSimulation ? "speed.simulation.tooltip" : "speed.tooltip")));
     }
 
@@ -121,7 +126,7 @@ public final class TimelineBar extends HBox {
         speed.setConverter(new SpeedConverter(messages));
         speed.setOnAction(event -> {
             Double chosen = speed.getValue();
-            if (chosen != null && chosen != viewModel.speed()) {
+            if (chosen != null && !isSetByProgram) {
                 viewModel.setSpeed(chosen);
             }
         });
@@ -167,7 +172,9 @@ public final class TimelineBar extends HBox {
         speed.pseudoClassStateChanged(EXPLAINS, moment.explains());
         Double now = viewModel.speed();
         if (!now.equals(speed.getValue()) && speed.getItems().contains(now) && !speed.isShowing()) {
+            isSetByProgram = true;
             speed.setValue(now);
+            isSetByProgram = false;
         }
     }
 }
