@@ -21,11 +21,16 @@ class HangingImportTest {
     private static final String KEY = "{06S}";
 
     @ParameterizedTest
-    @CsvSource({"REDIS_8_8,wait-rdbchannel", "REDIS_8_8,stream-eof", "VALKEY_9,failover-granted"})
+    @CsvSource({
+        "REDIS_8_8,wait-rdbchannel",
+        "REDIS_8_8,stream-eof",
+        "VALKEY_9,reading-establish-response",
+        "VALKEY_9,failover-granted"
+    })
     void theSuccessorGetsTheSlotAndTheUserIsToldToKillTheOldTarget(
             TestServer server, String state, @TempDir Path folder) {
         Commands commands = new Commands(folder);
-        try (TestDeployment cluster = TestDeployment.cluster(server, 3, 3, "--cluster-node-timeout", "3000")) {
+        try (TestDeployment cluster = patientCluster(server)) {
             cluster.send(0, "SET", KEY, "value");
             String target = cluster.addresses().get(1).hostAndPort();
             CompletableFuture<Void> hang = CompletableFuture.runAsync(
@@ -54,6 +59,58 @@ class HangingImportTest {
                     .doesNotContain("[OK]");
             assertThat(cluster.server(4).ask("GET", KEY)).isEqualTo("value");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "REDIS_8_8,wait-rdbchannel,true",
+        "REDIS_8_8,wait-rdbchannel,false",
+        "VALKEY_9,reading-establish-response,true",
+        "VALKEY_9,reading-establish-response,false"
+    })
+    void theSuccessorOfTheSourceEndsTheMove(TestServer server, String state, boolean dies, @TempDir Path folder) {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = patientCluster(server)) {
+            cluster.send(0, "SET", KEY, "value");
+            Await.until(
+                    "the replica has the key", () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(1)));
+            String target = cluster.addresses().get(1).hostAndPort();
+            CompletableFuture<Void> failure = CompletableFuture.runAsync(
+                    () -> {
+                        Await.until(
+                                "the migration is at " + state,
+                                () -> takeTurns(cluster, server).contains(state));
+                        if (dies) {
+                            cluster.server(0).kill();
+                        } else {
+                            cluster.server(0).pause();
+                        }
+                        cluster.server(1).resume();
+                    },
+                    Thread::startVirtualThread);
+
+            int exit = commands.execute(
+                    "cluster",
+                    "reshard",
+                    target,
+                    "--slot-ranges",
+                    "0",
+                    "--to",
+                    target,
+                    "--timeout",
+                    "3600000",
+                    "--yes");
+            failure.join();
+            cluster.server(0).kill();
+
+            assertThat(exit).as(commands.said()).isZero();
+            assertThat(cluster.server(1).ask("GET", KEY)).isEqualTo("value");
+        }
+    }
+
+    /** Its servers wait an hour for each other in a migration. So a move ends only if it does not wait for them. */
+    private static TestDeployment patientCluster(TestServer server) {
+        return TestDeployment.cluster(server, 3, 3, "--cluster-node-timeout", "3000", "--repl-timeout", "3600");
     }
 
     /** Lets the target run alone, then the source. Returns the fields of the source's tasks. */

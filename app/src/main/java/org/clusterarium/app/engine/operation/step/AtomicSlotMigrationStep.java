@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerQuery;
@@ -11,6 +13,7 @@ import org.clusterarium.app.engine.operation.SlotKeys;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.AtomicMove;
+import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.ClusterNodesParser;
@@ -55,6 +58,8 @@ final class AtomicSlotMigrationStep implements Step {
 
     /** Why the step fails unless all slots have arrived. */
     private Optional<Reason> failure = Optional.empty();
+
+    private Future<?> probe = CompletableFuture.completedFuture(null);
 
     private int arrivedSlots;
     private long keysToMove;
@@ -139,10 +144,9 @@ final class AtomicSlotMigrationStep implements Step {
             boolean hasSource = views.get(0).text().isPresent();
             if (!hasSource || views.get(1).text().isEmpty()) {
                 NodeId silent = hasSource ? whole.target() : whole.source();
-                retry(
-                        io,
-                        deadline,
-                        Reason.of(PlanObstacle.HIDES_ITS_VIEW, silent, Reason.fromReply(views.get(hasSource ? 1 : 0))));
+                NodeReply reply = views.get(hasSource ? 1 : 0);
+                requireNotDead(io, silent, reply);
+                retry(io, deadline, Reason.of(PlanObstacle.HIDES_ITS_VIEW, silent, Reason.fromReply(reply)));
                 continue;
             }
             ClusterNode source = itself(views.get(0), whole.source());
@@ -177,6 +181,18 @@ final class AtomicSlotMigrationStep implements Step {
         }
     }
 
+    /** Ends the wait for a dead end of the move, once its replica has taken over. {@link HangWatch} does that for an end that hangs. */
+    private void requireNotDead(StepIo io, NodeId end, NodeReply reply) {
+        NodeId other = end.equals(whole.source()) ? whole.target() : whole.source();
+        if (!reply.answered()
+                && !MigrateCommand.isTimeout(reply)
+                && !context.replicasOf(end).isEmpty()
+                && io.views(List.of(context.addressOf(other))).stream()
+                        .anyMatch(view -> context.hasFailedOver(end, view.topology()))) {
+            throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, end);
+        }
+    }
+
     private static ClusterNode itself(NodeReply view, NodeId node) {
         return StepIo.ownEntry(ClusterNodesParser.parse(view.text().orElseThrow()), node);
     }
@@ -189,6 +205,7 @@ final class AtomicSlotMigrationStep implements Step {
             } else if (reply.answered()) {
                 throw new RefusedException(PlanObstacle.HIDES_MIGRATIONS, move.node(), Reason.fromReply(reply));
             }
+            requireNotDead(io, move.node(), reply);
             retry(io, deadline, Reason.of(PlanObstacle.MOVE_MAY_GO_ON, move.node(), Reason.fromReply(reply)));
         }
     }
@@ -241,10 +258,11 @@ final class AtomicSlotMigrationStep implements Step {
         return tasks.stream().filter(task -> task.name().equals(name)).findFirst();
     }
 
-    /** Cancels a running task if it is hopeless or a stop is wanted. Nothing is half done then: the source owns the slots until the end. */
+    /** Cancels a running task if it is hopeless, its other end is given up, or a stop is wanted. Nothing is half done then: the source owns the slots until the end. */
     private void supervise(StepIo io, Deadline deadline, ServerTask ours, List<ServerTask> all) {
         boolean isHopeless = ours.state() == ServerTask.State.RETRYING && ours.retries() >= MAX_RETRIES;
-        if (!isCancelled && (isHopeless || io.isStopping() && !move.cancelsOthers(all, ours.name()))) {
+        boolean isUnwanted = io.isStopping() || isGivenUp(move.otherNode());
+        if (!isCancelled && (isHopeless || isUnwanted && !move.cancelsOthers(all, ours.name()))) {
             failure = Optional.of(Reason.of(
                             PlanObstacle.MIGRATION_HOPELESS,
                             ours.retries(),
@@ -255,8 +273,16 @@ final class AtomicSlotMigrationStep implements Step {
             io.sleepThroughStop(StepIo.POLL_INTERVAL);
         } else {
             deadline.restart();
+            probeOtherNode(io);
             estimateProgress(io);
             io.sleepThroughStop(io.shortPause());
+        }
+    }
+
+    /** Keeps a question under way, so that {@link HangWatch} notices if that node hangs. The task itself would wait for {@code repl-timeout}. */
+    private void probeOtherNode(StepIo io) {
+        if (probe.isDone()) {
+            probe = io.send(move.otherNode(), KEYSPACE);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -105,17 +106,11 @@ final class PipelineDriver implements StepIo.Machine {
                 && pipeline.isAboutToDiscardCopies()
                 && context.capabilities().runId(move.source()).isPresent()) {
             isRestartChecked = true;
-            isChecking = true;
-            context.gateway()
-                    .sendAll(context.addressOf(move.source()), List.of(StepIo.INFO))
-                    .thenApply(replies -> whyCopiesMustStay(replies.getFirst()))
-                    .exceptionally(failure -> Optional.of(Reason.of(failure)))
-                    .thenAcceptAsync(
-                            why -> {
-                                why.ifPresent(pipeline::failOpenSlots);
-                                isChecking = false;
-                            },
-                            context.inbox());
+            check(
+                    ask(move.source(), StepIo.INFO)
+                            .thenApply(this::whyCopiesMustStay)
+                            .exceptionally(failure -> Optional.of(Reason.of(failure))),
+                    why -> why.ifPresent(pipeline::failOpenSlots));
         }
         return isChecking;
     }
@@ -135,12 +130,9 @@ final class PipelineDriver implements StepIo.Machine {
                 && pipeline.isAboutToAssignSlots()
                 && !context.replicasOf(move.source()).isEmpty()) {
             isSourceChecked = true;
-            isChecking = true;
-            context.gateway()
-                    .sendAll(context.addressOf(move.target()), List.of(ServerQuery.VIEW))
-                    .thenApply(List::getFirst)
-                    .exceptionally(unanswered -> NodeReply.Unreachable.CLOSED)
-                    .thenAcceptAsync(this::finishSourceCheck, context.inbox());
+            check(
+                    ask(move.target(), ServerQuery.VIEW).exceptionally(unanswered -> NodeReply.Unreachable.CLOSED),
+                    this::finishSourceCheck);
         }
         return isChecking;
     }
@@ -148,7 +140,6 @@ final class PipelineDriver implements StepIo.Machine {
     private void finishSourceCheck(NodeReply reply) {
         // a target that hangs would take the slots when it wakes up, even after its failover
         missingView = reply.isOk() ? Optional.empty() : Optional.of(reply);
-        isChecking = false;
         try {
             ServerQuery.views(List.of(reply)).forEach(view -> failIfSourceIsLost(view.topology()));
         } catch (MalformedReplyException unreadable) {
@@ -175,27 +166,20 @@ final class PipelineDriver implements StepIo.Machine {
                 && context.now().nodes().stream().anyMatch(ClusterNode::isReplica)
                 && context.queue(move.source()).isResponsive(move.target())) {
             isFailoverChecked = true;
-            isChecking = true;
-            context.gateway()
-                    .sendAll(context.addressOf(move.target()), List.of(ServerQuery.VIEW))
-                    .thenApply(this::replacedOwner)
-                    .exceptionally(unanswered -> Optional.empty())
-                    .thenAcceptAsync(
-                            lost -> {
-                                lost.ifPresent(pipeline::failOpenSlots);
-                                isChecking = false;
-                            },
-                            context.inbox());
+            check(
+                    ask(move.target(), ServerQuery.VIEW)
+                            .thenApply(this::replacedOwner)
+                            .exceptionally(unanswered -> Optional.empty()),
+                    lost -> lost.ifPresent(pipeline::failOpenSlots));
         }
         return isChecking;
     }
 
-    private Optional<Reason> replacedOwner(List<NodeReply> viewOfTarget) {
-        return ServerQuery.views(viewOfTarget).stream()
+    private Optional<Reason> replacedOwner(NodeReply viewOfTarget) {
+        return ServerQuery.views(List.of(viewOfTarget)).stream()
                 .flatMap(view -> view.topology().masters().stream()
-                        .filter(master -> !master.slots().isEmpty()
-                                && HangWatch.hasFailed(master.id(), view.topology())
-                                && context.isReplaced(master.id(), view.topology())))
+                        .filter(master ->
+                                !master.slots().isEmpty() && context.hasFailedOver(master.id(), view.topology())))
                 .findFirst()
                 .map(lost -> Reason.of(PlanObstacle.OWNER_DEAD, lost.id()));
     }
@@ -204,19 +188,35 @@ final class PipelineDriver implements StepIo.Machine {
     private boolean awaitsEvictionCheck() {
         if (pipeline.isAboutToOpenSlots() && pipeline.movedKeys() > keysAtLastCheck) {
             keysAtLastCheck = pipeline.movedKeys();
-            isChecking = true;
-            var unused = CompletableFuture.supplyAsync(
-                            () -> Verification.firstFailure(context.evictions(move.target())),
-                            Thread::startVirtualThread)
-                    .exceptionally(unanswered -> Optional.empty())
-                    .thenAcceptAsync(
-                            loss -> {
-                                loss.ifPresent(any -> pipeline.stop());
-                                isChecking = false;
-                            },
-                            context.inbox());
+            check(
+                    CompletableFuture.supplyAsync(
+                                    () -> Verification.firstFailure(context.evictions(move.target())),
+                                    Thread::startVirtualThread)
+                            .exceptionally(unanswered -> Optional.empty()),
+                    loss -> loss.ifPresent(any -> pipeline.stop()));
         }
         return isChecking;
+    }
+
+    /**
+     * Holds the next wave back until the runner's thread has handled a result.
+     *
+     * @param result must not fail
+     */
+    private <T> void check(CompletionStage<T> result, Consumer<T> handler) {
+        isChecking = true;
+        result.thenAcceptAsync(
+                found -> {
+                    isChecking = false;
+                    handler.accept(found);
+                },
+                context.inbox());
+    }
+
+    private CompletionStage<NodeReply> ask(NodeId node, NodeCommand command) {
+        return context.gateway()
+                .sendAll(context.addressOf(node), List.of(command))
+                .thenApply(List::getFirst);
     }
 
     @Override

@@ -228,6 +228,11 @@ public final class StepContext {
                         node -> node.isMaster() && hasUnplannedSlots(node) && !hasReplacedAnother(node, master, view));
     }
 
+    /** Whether a fresh view shows this master as failed and {@linkplain #isReplaced replaced}. Any thread. */
+    boolean hasFailedOver(NodeId master, ClusterTopology view) {
+        return HangWatch.hasFailed(master, view) && isReplaced(master, view);
+    }
+
     /** A rollback can make a replica a master again, and give it slots. That is no failover. */
     private boolean hasUnplannedSlots(ClusterNode node) {
         return !node.slots().minus(slotsPlannedFor(node.id())).isEmpty();

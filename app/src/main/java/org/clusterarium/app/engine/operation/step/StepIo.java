@@ -264,6 +264,11 @@ public final class StepIo {
                 .orElseThrow(() -> new RefusedException(PlanObstacle.ANOTHER_ANSWERS, node));
     }
 
+    /** Sends a command to a node, and does not wait for the reply. */
+    CompletableFuture<NodeReply> send(NodeId node, NodeCommand command) {
+        return send(new Question(context.addressOf(node), command));
+    }
+
     private CompletableFuture<NodeReply> send(Question question) {
         return context.gateway()
                 .send(question.node(), question.command())
