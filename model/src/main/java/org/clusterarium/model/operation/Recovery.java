@@ -1,5 +1,6 @@
 package org.clusterarium.model.operation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.operation.Operation.OperationStep;
@@ -11,6 +12,7 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
@@ -65,6 +67,22 @@ public record Recovery(
         return new RefusedException("There is no way back yet: " + reason.text(), reason);
     }
 
+    /**
+     * Refuses to resume an operation that has lost keys and would move more.
+     *
+     * @param state the state for which this recovery was made
+     * @throws RefusedException with the first loss
+     */
+    public void requireNoFurtherLoss(OperationState state) {
+        boolean movesKeys = steps.stream()
+                .filter(StepAdvice::isOpen)
+                .map(StepAdvice::resumeAs)
+                .anyMatch(step -> step instanceof PlanStep.MoveSlots || step instanceof PlanStep.ImportKeys);
+        if (movesKeys && !state.losses().isEmpty()) {
+            throw new RefusedException(PlanObstacle.LOSS_REPEATS, state.losses().getFirst());
+        }
+    }
+
     /** Names slots of an unfinished move that a third master owns now. No resume can get past them. */
     public Optional<Reason> takenSlots() {
         return steps.stream()
@@ -108,8 +126,12 @@ public record Recovery(
             return verdict == Verdict.TO_DO || verdict == Verdict.TO_COMPLETE;
         }
 
-        /** Why the result of the step cannot count as verified, even if it succeeds now. */
-        public List<Reason> doubts(ClusterTopology now) {
+        /**
+         * Why the result of the step cannot count as verified, even if it succeeds now.
+         *
+         * @param before the cluster when the operation was prepared
+         */
+        public List<Reason> doubts(ClusterTopology before, ClusterTopology now) {
             if (step.step() instanceof PlanStep.Forget planned && resumeAs instanceof PlanStep.Forget revised) {
                 // a node that misses CLUSTER FORGET tells the others of the removed node when it returns
                 return planned.by().stream()
@@ -118,10 +140,14 @@ public record Recovery(
                         .map(node -> Reason.of(PlanObstacle.CHECK_NOT_FORGOTTEN, node, planned.node()))
                         .toList();
             } else if (step.step() instanceof PlanStep.MoveSlots(var planned)
-                    && resumeAs instanceof PlanStep.MoveSlots(var revised)
-                    && !planned.source().equals(revised.source())
-                    && lacksMarks(revised, now)) {
-                return List.of(Reason.of(PlanObstacle.SERVED_HALF_MOVED, revised.source()));
+                    && resumeAs instanceof PlanStep.MoveSlots(var revised)) {
+                List<Reason> doubts = new ArrayList<>();
+                foreignSuccessor(planned.source(), revised.source(), before).ifPresent(doubts::add);
+                foreignSuccessor(planned.target(), revised.target(), before).ifPresent(doubts::add);
+                if (!planned.source().equals(revised.source()) && lacksMarks(revised, now)) {
+                    doubts.add(Reason.of(PlanObstacle.SERVED_HALF_MOVED, revised.source()));
+                }
+                return doubts;
             } else if (step.step() instanceof PlanStep.AwaitReplica(var replica, var planned)
                     && resumeAs instanceof PlanStep.AwaitReplica revised
                     && now.isUsable(planned)
@@ -131,6 +157,14 @@ public record Recovery(
                 return List.of(Reason.of(PlanObstacle.REPLICA_GONE, replica, planned));
             }
             return List.of();
+        }
+
+        /** A replica that has just migrated can win the election before its sync: findings/moved-replica-takes-over-with-the-keys-of-its-old-shard.sh. */
+        private static Optional<Reason> foreignSuccessor(NodeId master, NodeId successor, ClusterTopology before) {
+            return before.node(successor)
+                    .filter(node ->
+                            node.isReplica() && !before.topMaster(successor).equals(before.topMaster(master)))
+                    .map(node -> Reason.of(PlanObstacle.FOREIGN_SUCCESSOR, successor, master));
         }
 
         /** Whether the source serves slots that the target imports, without sending clients there. */

@@ -49,7 +49,7 @@ public enum Remedy {
                     LAST_COPY,
                     MASTER_IS_EMPTY,
                     IMPORT_WOKE,
-                    SLOT_TAKEN -> true;
+                    SLOTS_TAKEN -> true;
             default -> false;
         });
     }

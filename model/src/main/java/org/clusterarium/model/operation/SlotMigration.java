@@ -16,6 +16,7 @@ import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,7 +142,7 @@ public final class SlotMigration {
             case MOVED -> others.isEmpty() ? Phase.DONE : Phase.TELL_OTHERS;
             case ELSEWHERE -> Phase.FAILED;
         };
-        failure = phase == Phase.FAILED ? Reason.of(PlanObstacle.SLOT_TAKEN) : null;
+        failure = phase == Phase.FAILED ? Reason.of(PlanObstacle.SLOTS_TAKEN, SlotSet.ofSlots(List.of(slot))) : null;
     }
 
     int slot() {

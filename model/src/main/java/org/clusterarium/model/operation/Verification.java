@@ -67,6 +67,7 @@ public record Verification(Outcome outcome, Reason what) {
         return outcome == Outcome.UNVERIFIED
                 && (doubtsKeys()
                         || what.what() == PlanObstacle.KEYS_UNCONFIRMED
+                        || what.what() == PlanObstacle.FOREIGN_SUCCESSOR
                         || what.what() == PlanObstacle.SERVED_HALF_MOVED);
     }
 

@@ -327,7 +327,6 @@ public enum PlanObstacle {
     SLOTS_FAILED("slots {0}: {1}"),
     SOURCE_SAYS("source: {0}"),
     TARGET_SAYS("target: {0}"),
-    SLOT_TAKEN("another node owns the slot now"),
     KEYS_IN_THE_WAY(
             "BUSYKEY: {0} already has {1} keys of slots {2}, which it does not own{3}. These slots were not opened"),
     NO_MASTER_ANY_MORE("node {0} is no longer a master"),
@@ -411,6 +410,7 @@ public enum PlanObstacle {
     FOLLOWS_RECEIVER("{0} now follows another master. If it still syncs, a failover can lose all keys there"),
     REPLICA_NOT_MOVED("{0} gave no usable answer, and did not become a replica of {1}"),
     SERVED_HALF_MOVED("{0} took over half-moved slots. Writes to them may be lost, and deleted keys may be back"),
+    FOREIGN_SUCCESSOR("{0} came from another shard, and has replaced {1}. If it had not synced, keys are lost"),
     KEYS_UNCONFIRMED("{0} did not confirm some keys in time. If clients deleted them meanwhile, they may be back"),
     IMPORT_MAY_WAKE(
             "{0} hung during its import. If it still hangs, kill it: when it wakes up, it can take the slots with old keys"),

@@ -14,6 +14,7 @@ import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
@@ -27,6 +28,8 @@ import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stopped operations that move or remove replica 3. Masters 0, 1 and 2 have the replicas 3, 4 and 5. */
 class ReplicaRecoveryTest {
@@ -134,11 +137,33 @@ class ReplicaRecoveryTest {
         assertThat(doubtsOfTheWait(SYNCING)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aSuccessorFromAnotherShardLeavesAMoveUnverified(int dead) {
+        assertThat(doubtsOfTheMove(dead, 5))
+                .containsExactly(Reason.of(PlanObstacle.FOREIGN_SUCCESSOR, id(5), id(dead)));
+        assertThat(doubtsOfTheMove(dead, dead + 3)).isEmpty();
+    }
+
+    /** The doubts about a move from master 0 to master 1, after a replica has replaced one of them. */
+    private static List<Reason> doubtsOfTheMove(int dead, int successor) {
+        Plan move =
+                plan(PlanKind.RESHARD, new PlanStep.MoveSlots(new SlotMove(id(0), id(1), SlotSet.ofSlots(List.of(0)))));
+        ClusterTopology promoted =
+                Clusters.change(BEFORE, id(successor), node -> node.asMaster(BEFORE.slotsOf(id(dead))));
+        ClusterTopology now =
+                Clusters.failed(Clusters.change(promoted, id(dead), node -> node.asMaster(SlotSet.EMPTY)), id(dead));
+        return RecoveryAdvisor.advise(after(0, move, BEFORE), views(now, 1 - dead, 2, successor))
+                .steps()
+                .getFirst()
+                .doubts(BEFORE, now);
+    }
+
     private static List<Reason> doubtsOfTheWait(ClusterTopology now) {
         return RecoveryAdvisor.advise(after(1, MOVE, BEFORE), views(now, 0, 1, 2, 3, 4, 5))
                 .steps()
                 .getLast()
-                .doubts(now);
+                .doubts(BEFORE, now);
     }
 
     @Test

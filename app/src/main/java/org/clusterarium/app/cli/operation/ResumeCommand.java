@@ -162,7 +162,9 @@ public final class ResumeCommand extends ServerCommand {
     }
 
     private int printRemaining(Path path, List<NodeView> views, Plan plan) throws IOException {
-        Recovery recovery = RecoveryAdvisor.advise(OperationRun.left(path), views);
+        OperationState state = OperationRun.left(path);
+        Recovery recovery = RecoveryAdvisor.advise(state, views);
+        recovery.requireNoFurtherLoss(state);
         for (Recovery.StepAdvice advice : recovery.steps()) {
             if (advice.verdict() != Recovery.StepAdvice.Verdict.ALREADY_DONE
                     && advice.resumeAs() instanceof PlanStep.RestoreData restore) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
@@ -29,10 +30,19 @@ class HangingMasterTest {
     @Test
     void aFailoverThatTheSentinelMakesMeanwhileIsTheOnlyOne() {
         Commands commands = new Commands(folder);
-        // loads the classes, so that the next survey begins before the Sentinel acts
-        commands.execute("sentinel", "check", sentinel.address().hostAndPort());
+        setDownAfter(600_000);
+        // a command that begins after the Sentinel's failover would rightly make a second one
+        CompletableFuture<Void> noticed = CompletableFuture.runAsync(
+                () -> {
+                    Await.until(
+                            "the command has connected",
+                            () -> sentinel.ask("CLIENT", "LIST").contains(" name=clusterarium"));
+                    setDownAfter(1_000);
+                },
+                Thread::startVirtualThread);
 
         failOver(commands);
+        noticed.join();
 
         assertThat(commands.said()).doesNotContain("Not a master", "no longer a replica");
         Await.until("a replica has taken over", () -> epoch() > 0);
@@ -42,11 +52,16 @@ class HangingMasterTest {
     @Test
     void itIsReplacedBeforeTheSentinelHasNoticed() {
         Commands commands = new Commands(folder);
-        sentinel.ask("SENTINEL", "SET", TestDeployment.MASTER_NAME, "down-after-milliseconds", "600000");
+        setDownAfter(600_000);
 
         assertThat(failOver(commands)).as(commands.said()).isZero();
 
         assertThat(group.server(1).ask("INFO") + group.server(2).ask("INFO")).contains("role:master");
+    }
+
+    private void setDownAfter(int millis) {
+        sentinel.ask(
+                "SENTINEL", "SET", TestDeployment.MASTER_NAME, "down-after-milliseconds", Integer.toString(millis));
     }
 
     private int epoch() {

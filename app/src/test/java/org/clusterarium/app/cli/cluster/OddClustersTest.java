@@ -78,8 +78,10 @@ class OddClustersTest {
     @Test
     void theSettingsOfARemovedNodeThatStillRunsDoNotCount() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 1)) {
-            succeed("cluster", "remove-node", name(cluster, 0), name(cluster, 3), "--yes");
             cluster.send(3, "CONFIG", "SET", "maxmemory", "200mb");
+            commands.execute("cluster", "check", name(cluster, 0), name(cluster, 3));
+            assertThat(commands.said()).as("while it is a member").contains("200.0");
+            succeed("cluster", "remove-node", name(cluster, 0), name(cluster, 3), "--yes");
 
             commands.execute("cluster", "check", name(cluster, 0), name(cluster, 3));
 

@@ -399,8 +399,10 @@ class ProofOfResultTest {
             assertThat(keys(cluster.addresses().get(0))).isEqualTo(KEYS_PER_SLOT);
 
             String seed = cluster.addresses().getFirst().hostAndPort();
-            assertThat(commands.execute("cluster", "resume", seed, "--yes")).isOne();
-            assertThat(commands.said()).contains("more keys could be lost");
+            for (String option : List.of("--dry-run", "--yes")) {
+                assertThat(commands.execute("cluster", "resume", seed, option)).isOne();
+                assertThat(commands.said()).contains("more keys could be lost");
+            }
             commands.execute("cluster", "resume", seed, "--roll-back");
             assertThat(commands.said())
                     .contains("does not bring lost keys back")

@@ -248,11 +248,7 @@ public final class OperationRun implements AutoCloseable {
                 .filter(StepAdvice::isOpen)
                 .map(StepAdvice::resumeAs)
                 .toList();
-        if (!state.losses().isEmpty()
-                && steps.stream()
-                        .anyMatch(step -> step instanceof PlanStep.MoveSlots || step instanceof PlanStep.ImportKeys)) {
-            throw new RefusedException(PlanObstacle.LOSS_REPEATS, state.losses().getFirst());
-        }
+        recovery.requireNoFurtherLoss(state);
         ClusterTopology now = MergedView.of(views);
         Plan plan = state.operation().plan();
         StepContext next = new StepContext(
@@ -266,9 +262,10 @@ public final class OperationRun implements AutoCloseable {
                 Stream.concat(recovery.preparation().stream(), steps.stream()).toList());
         if (recovery.canResume()) {
             unfinished(now).markInheritedCopies();
-            recovery.steps()
-                    .forEach(advice -> advice.doubts(now)
-                            .forEach(why -> markUnverified(advice.step().number(), why)));
+            for (StepAdvice advice : recovery.steps()) {
+                advice.doubts(state.operation().before(), now)
+                        .forEach(why -> markUnverified(advice.step().number(), why));
+            }
         }
         restarts.doubts(state, now, openChecks.isEmpty()).forEach((doubt, step) -> markUnverified(step, doubt));
         return attempt(next, one -> one.resume(recovery));

@@ -135,7 +135,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         state.losses().forEach(loss -> doubts.add(Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
         recovery.steps().stream()
                 .filter(advice -> advice.step().move().isPresent())
-                .forEach(advice -> doubts.addAll(advice.doubts(now)));
+                .forEach(advice -> doubts.addAll(advice.doubts(state.operation().before(), now)));
 
         return doubts;
     }
