@@ -108,19 +108,19 @@ public final class OperationState {
                 && reason.all().noneMatch(cause -> cause.what() == PlanObstacle.NO_REPLY);
     }
 
-    /** The steps that have changed a {@code replica-priority} for a failover, if no later step has restored it. */
-    public List<OperationStep> unrestoredPriorities() {
-        Map<NodeId, OperationStep> changed = new TreeMap<>();
+    /** The steps that have changed a {@code replica-priority} for a failover, by their numbers, if no later step has restored it. */
+    public Map<Integer, SentinelStep.Prefer> unrestoredPriorities() {
+        Map<Integer, SentinelStep.Prefer> changed = new TreeMap<>();
         for (OperationStep step : operation.steps()) {
             if (step.step() instanceof SentinelStep.Prefer prefer) {
                 if (!prefer.isBack() && hasSetPriority(step.number())) {
-                    changed.put(prefer.replica(), step);
+                    changed.put(step.number(), prefer);
                 } else if (status(step.number()) == StepStatus.DONE) {
-                    changed.remove(prefer.replica());
+                    changed.values().removeIf(earlier -> earlier.replica().equals(prefer.replica()));
                 }
             }
         }
-        return List.copyOf(changed.values());
+        return changed;
     }
 
     /** The step sets the priority before it waits for the Sentinels, so one that was stopped has set it too. */

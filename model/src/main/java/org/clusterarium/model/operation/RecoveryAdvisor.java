@@ -115,6 +115,7 @@ public final class RecoveryAdvisor {
             back.liftBlock(replica);
         }
         draft.left.addAll(RolePin.warnings(state));
+        state.unrestoredPriorities().values().forEach(prefer -> draft.left.add(prefer.warning()));
         List<PlanStep> irreversible = new ArrayList<>(undo.irreversible());
         irreversible.addAll(draft.stranded);
         irreversible.addAll(back.impossible);
@@ -213,7 +214,7 @@ public final class RecoveryAdvisor {
                         && (step.step() instanceof PlanStep.AddSlots
                                 || step.step() instanceof PlanStep.Meet
                                 || step.step() instanceof PlanStep.Configure)
-                || state.unrestoredPriorities().contains(step)) {
+                || state.unrestoredPriorities().containsKey(step.number())) {
             // a part of it may be done, which is taken back with the whole
             draft.done.add(step.step());
         }

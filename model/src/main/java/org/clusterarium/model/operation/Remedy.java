@@ -49,6 +49,7 @@ public enum Remedy {
                     LAST_COPY,
                     MASTER_IS_EMPTY,
                     IMPORT_WOKE,
+                    OTHER_PROMOTED,
                     SLOTS_TAKEN -> true;
             default -> false;
         });

@@ -1,8 +1,5 @@
 package org.clusterarium.model.plan;
 
-import java.util.stream.Stream;
-import org.clusterarium.model.text.Placeholders;
-
 /** Message codes of plans and operations: refusals, failures, unfinished work and check results. Each has an English template with placeholders such as {@code {0}}. */
 public enum PlanObstacle {
     BAD_WEIGHT("A weight must be 0 or more, not {0} for {1}"),
@@ -405,6 +402,7 @@ public enum PlanObstacle {
     RESTARTED_SINCE("{0} has restarted since the plan was made, and may have other data now"),
     STILL_NO_FAILOVER("{0} may still have cluster-replica-no-failover yes. It must be no again after the sync"),
     STILL_PINNED("{0} may still have cluster-allow-replica-migration no. It was yes before this operation"),
+    STILL_PREFERRED("{0} may still have replica-priority {1}. It was {2} before this operation"),
     NOT_PINNED(
             "{0} did not answer, and may follow the receiver when it returns. A failover during that sync can lose all keys there"),
     FOLLOWS_RECEIVER("{0} now follows another master. If it still syncs, a failover can lose all keys there"),
@@ -486,11 +484,6 @@ public enum PlanObstacle {
 
     PlanObstacle(String sentence) {
         this.sentence = sentence;
-    }
-
-    /** The English sentence with the facts in their places, ids of nodes in full. */
-    public String with(Object... facts) {
-        return Placeholders.fill(sentence, Stream.of(facts).map(Reason::words).toList());
     }
 
     /** The English template with its placeholders. */

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.text.KeyName;
+import org.clusterarium.model.text.Placeholders;
 
 /**
  * A message code with arguments, which each view renders in its own language.
@@ -36,7 +37,8 @@ public record Reason(PlanObstacle what, List<Object> facts) {
 
     /** The sentence in English, without a full stop, ids of nodes in full. */
     public String text() {
-        return what.with(facts.toArray());
+        return Placeholders.fill(
+                what.sentence(), facts.stream().map(Reason::words).toList());
     }
 
     /** Returns this reason and all reasons nested in its facts. */
@@ -53,7 +55,7 @@ public record Reason(PlanObstacle what, List<Object> facts) {
     }
 
     /** One fact in English. */
-    static String words(Object fact) {
+    private static String words(Object fact) {
         if (fact instanceof Reason reason) {
             return reason.text();
         }

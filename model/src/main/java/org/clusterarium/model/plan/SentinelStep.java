@@ -62,6 +62,12 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
             return StepRule.reversible(Projection::noChange, undo -> undo.add(reversed()));
         }
 
+        /** The warning for an operation that has stopped before it restored the priority. */
+        public Reason warning() {
+            return Reason.of(
+                    PlanObstacle.STILL_PREFERRED, replica, Integer.toString(priority), Integer.toString(before));
+        }
+
         Prefer reversed() {
             return new Prefer(name, replica, before, priority, !isBack, sentinels);
         }

@@ -63,6 +63,7 @@ class ReasonTest {
 
     @Test
     void aFactThatLooksLikeAPlaceholderStaysAsItIs() {
-        assertThat(PlanObstacle.SLOTS_FAILED.with("user:{1}", "$1")).contains("user:{1}", "$1");
+        assertThat(Reason.of(PlanObstacle.SLOTS_FAILED, "user:{1}", "$1").text())
+                .contains("user:{1}", "$1");
     }
 }

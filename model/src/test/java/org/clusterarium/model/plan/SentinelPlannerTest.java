@@ -22,6 +22,7 @@ import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.plan.ClusterPicture.Watching;
 import org.clusterarium.model.preview.MoveRates;
@@ -375,11 +376,16 @@ class SentinelPlannerTest {
         for (OperationState halfway :
                 List.of(begun.after(new OperationEvent.Stopped(0)), failed, preferred, promoted)) {
             assertThat(halfway.unrestoredPriorities()).hasSize(1);
-            assertThat(RecoveryAdvisor.advise(halfway, SentinelViews.of(sentinels.reports()))
-                            .rollBack()
-                            .steps())
-                    .endsWith(plan.steps().getLast());
+            Recovery recovery = RecoveryAdvisor.advise(halfway, SentinelViews.of(sentinels.reports()));
+            assertThat(recovery.rollBack().steps()).endsWith(plan.steps().getLast());
+            assertThat(recovery.left()).contains(Reason.of(PlanObstacle.STILL_PREFERRED, server(2), "1", "100"));
         }
+        assertThat(preferred
+                        .after(new OperationEvent.Begun(1))
+                        .after(new OperationEvent.Failed(1, Reason.of(PlanObstacle.OTHER_PROMOTED, "other:1")))
+                        .isOutdated())
+                .as("no resume can promote the replica after another one has won")
+                .isTrue();
         OperationState done = promoted.after(new OperationEvent.Begun(2)).after(new OperationEvent.Done(2));
         assertThat(List.of(ready, done))
                 .allMatch(state -> state.unrestoredPriorities().isEmpty());

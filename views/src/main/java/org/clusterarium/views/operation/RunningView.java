@@ -17,7 +17,6 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.operation.FailoverBlock;
-import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
@@ -291,7 +290,8 @@ final class RunningView extends VBox {
                 .awaited()
                 .filter(why -> why.what() == PlanObstacle.HEIR_MISSING || why.what() == PlanObstacle.HEIR_NOT_READY)
                 .isPresent();
-        List<OperationStep> unrestored = hasEnded ? state.unrestoredPriorities() : List.of();
+        List<SentinelStep.Prefer> unrestored =
+                hasEnded ? List.copyOf(state.unrestoredPriorities().values()) : List.of();
         List<Reason> blocks = hasEnded ? FailoverBlock.warnings(state) : List.of();
         String contentKey = host + "" + unrestored + blocks
                 + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
@@ -313,7 +313,7 @@ final class RunningView extends VBox {
         if (isDone) {
             shown.addAll(verification(words, state));
         }
-        unrestored.forEach(step -> shown.add(priorityLeft(words, (SentinelStep.Prefer) step.step())));
+        unrestored.forEach(step -> shown.add(priorityLeft(words, step)));
         blocks.forEach(block -> shown.add(warning(words.reason(block))));
         if (!problem.isEmpty()) {
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));

@@ -30,7 +30,9 @@ public final class ReasonWords {
     public String of(Reason reason) {
         Object[] facts = facts(reason.facts().toArray());
         String key = reason.what().name();
-        return texts.has(key) ? texts.get(key, facts) : reason.what().with(facts);
+        return texts.has(key)
+                ? texts.get(key, facts)
+                : Reason.of(reason.what(), facts).text();
     }
 
     /** Why something failed: in this language if it was refused for a reason, otherwise in the words of the failure. */

@@ -251,6 +251,10 @@ final class OperationReport implements OperationListener {
                                 || doubt.what() == PlanObstacle.CHECK_TARGET_RESTARTED)
                         .toList());
                 texts(FailoverBlock.warnings(state)).forEach(block -> console.println("[WARNING] " + block + "."));
+                state.unrestoredPriorities()
+                        .values()
+                        .forEach(prefer -> console.println(
+                                "[WARNING] " + names.in(prefer.warning().text()) + "."));
                 obstacle.ifPresentOrElse(
                         why -> console.println("It cannot go on, because " + names.in(why.text()) + "."),
                         () -> remedies(state).forEach(console::println));

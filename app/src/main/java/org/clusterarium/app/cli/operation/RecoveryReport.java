@@ -117,6 +117,7 @@ final class RecoveryReport {
                         && what != PlanObstacle.KEYS_IN_PART
                         && what != PlanObstacle.WRITES_NOT_PAUSED
                         && what != PlanObstacle.STILL_NO_FAILOVER
+                        && what != PlanObstacle.STILL_PREFERRED
                         && what != PlanObstacle.STILL_PINNED);
         String forgotten = left.stream()
                 .filter(reason -> reason.what() == PlanObstacle.FORGOTTEN_COPY)
