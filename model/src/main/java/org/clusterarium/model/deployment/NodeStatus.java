@@ -94,6 +94,11 @@ public record NodeStatus(
         return hasKeyCount() && keys * 10 < formerKeys;
     }
 
+    /** Whether this replica is known to have received less than its master had written at that master's last answer. */
+    public boolean isBehind(NodeStatus master) {
+        return hasFigures() && replicationOffset < master.replicationOffset;
+    }
+
     /** Whether another process answers than in an earlier poll. Without run ids, only a replication offset that has fallen shows that, and only for a master. */
     public boolean hasRestartedSince(NodeStatus earlier) {
         return runId.isEmpty() || earlier.runId.isEmpty()

@@ -38,7 +38,8 @@ public sealed interface IncidentFact {
     record TookOver(long timeMicros, NodeId replica, NodeId master) implements IncidentFact {}
 
     /**
-     * After a failure, the master of a shard had less than a tenth of the shard's keys, as after a restart without data. After a restart, a loss of more than a tenth counts.
+     * After a failure, the master of a shard had less than a tenth of the shard's keys, as after a restart without data. A loss of more than a tenth counts
+     * after a restart, and if a replica took over that had not received all writes.
      *
      * @param keys how many it had when it first answered
      * @param formerKeys how many the shard had before the failure

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.ClusterNode;
@@ -18,10 +17,13 @@ final class KeyCounts {
     private final Map<NodeId, Former> formerKeys = new HashMap<>();
     private final Set<NodeId> restarted = new HashSet<>();
 
-    private record Former(long keys, SlotSet slots, String runId) {
+    /** Replicas that had not received all writes when they took over. A smaller loss counts for them too. */
+    private final Set<NodeId> behind = new HashSet<>();
+
+    private record Former(NodeStatus status, SlotSet slots) {
         /** Whether the keys have left in an ordinary way: the same process still runs, or slots were moved meanwhile. */
         boolean explainsFewerKeys(ClusterNode node, NodeStatus now) {
-            return !runId.isEmpty() && runId.equals(now.runId())
+            return !status.runId().isEmpty() && status.runId().equals(now.runId())
                     || !slots.minus(node.slots()).isEmpty();
         }
     }
@@ -30,8 +32,7 @@ final class KeyCounts {
     void remember(NodeId master, PollResult before) {
         NodeStatus status = before.snapshot().nodes().get(master);
         if (status != null && status.keys() > 0) {
-            formerKeys.putIfAbsent(
-                    master, new Former(status.keys(), before.topology().slotsOf(master), status.runId()));
+            formerKeys.putIfAbsent(master, new Former(status, before.topology().slotsOf(master)));
         }
     }
 
@@ -40,9 +41,20 @@ final class KeyCounts {
         restarted.add(master);
     }
 
-    /** Expects the keys of a master on the replica that has replaced it. */
-    void passOn(NodeId master, NodeId replica) {
-        Optional.ofNullable(formerKeys.remove(master)).ifPresent(keys -> formerKeys.put(replica, keys));
+    /**
+     * Expects the keys of a master on the replica that has replaced it.
+     *
+     * @param before the last poll before the takeover
+     */
+    void passOn(NodeId master, NodeId replica, PollResult before) {
+        Former former = formerKeys.remove(master);
+        NodeStatus asReplica = before.snapshot().nodes().get(replica);
+        if (former != null) {
+            formerKeys.put(replica, former);
+            if (asReplica != null && asReplica.isBehind(former.status())) {
+                behind.add(replica);
+            }
+        }
     }
 
     /** Returns the losses that this poll shows. It reports each only once. */
@@ -53,15 +65,19 @@ final class KeyCounts {
             NodeStatus status = now.snapshot().nodes().get(node.id());
             if (formerKeys.containsKey(node.id()) && status != null && status.hasKeyCount() && !now.isLost(node)) {
                 Former last = formerKeys.remove(node.id());
-                long former = last.keys();
+                long former = last.status().keys();
                 boolean isRolledBack = restarted.contains(node.id()) && KeyLoss.isFewer(status.keys(), former);
+                boolean isShort = behind.contains(node.id())
+                        ? KeyLoss.isFewer(status.keys(), former)
+                        : status.hasLostKeysOf(former);
                 if (now.topology().isServing(node)
-                        && (isRolledBack || status.hasLostKeysOf(former) && !last.explainsFewerKeys(node, status))) {
+                        && (isRolledBack || isShort && !last.explainsFewerKeys(node, status))) {
                     losses.add(new IncidentFact.KeysLost(changeMicros, node.id(), status.keys(), former));
                 }
             }
         }
         restarted.retainAll(formerKeys.keySet());
+        behind.retainAll(formerKeys.keySet());
         return losses;
     }
 }

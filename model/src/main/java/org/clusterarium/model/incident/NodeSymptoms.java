@@ -304,7 +304,7 @@ final class NodeSymptoms {
         for (IncidentFact.TookOver takeover : successors.takeovers(lost, before, now, changeMicros)) {
             NodeId master = takeover.master();
             Failure failure = failures.remove(master);
-            keyCounts.passOn(master, takeover.replica());
+            keyCounts.passOn(master, takeover.replica(), before);
             if (hasFailed(master, now)) {
                 reportTakeover(takeover.replica(), master, now, takeover.timeMicros());
             } else if (failure != null) {

@@ -141,13 +141,7 @@ public record Recovery(
                         .toList();
             } else if (step.step() instanceof PlanStep.MoveSlots(var planned)
                     && resumeAs instanceof PlanStep.MoveSlots(var revised)) {
-                List<Reason> doubts = new ArrayList<>();
-                foreignSuccessor(planned.source(), revised.source(), before).ifPresent(doubts::add);
-                foreignSuccessor(planned.target(), revised.target(), before).ifPresent(doubts::add);
-                if (!planned.source().equals(revised.source()) && lacksMarks(revised, now)) {
-                    doubts.add(Reason.of(PlanObstacle.SERVED_HALF_MOVED, revised.source()));
-                }
-                return doubts;
+                return doubtsOfMove(planned, revised, before, now);
             } else if (step.step() instanceof PlanStep.AwaitReplica(var replica, var planned)
                     && resumeAs instanceof PlanStep.AwaitReplica revised
                     && now.isUsable(planned)
@@ -157,6 +151,21 @@ public record Recovery(
                 return List.of(Reason.of(PlanObstacle.REPLICA_GONE, replica, planned));
             }
             return List.of();
+        }
+
+        /** The checks of a move count the keys of the source's successor, so they cannot see what the failover has lost. */
+        private static List<Reason> doubtsOfMove(
+                SlotMove planned, SlotMove revised, ClusterTopology before, ClusterTopology now) {
+            List<Reason> doubts = new ArrayList<>();
+            if (!planned.source().equals(revised.source())) {
+                doubts.add(foreignSuccessor(planned.source(), revised.source(), before)
+                        .orElse(Reason.of(PlanObstacle.SOURCE_REPLACED, revised.source(), planned.source())));
+                if (lacksMarks(revised, now)) {
+                    doubts.add(Reason.of(PlanObstacle.SERVED_HALF_MOVED, revised.source()));
+                }
+            }
+            foreignSuccessor(planned.target(), revised.target(), before).ifPresent(doubts::add);
+            return doubts;
         }
 
         /** A replica that has just migrated can win the election before its sync: findings/moved-replica-takes-over-with-the-keys-of-its-old-shard.sh. */

@@ -68,6 +68,7 @@ public record Verification(Outcome outcome, Reason what) {
                 && (doubtsKeys()
                         || what.what() == PlanObstacle.KEYS_UNCONFIRMED
                         || what.what() == PlanObstacle.FOREIGN_SUCCESSOR
+                        || what.what() == PlanObstacle.SOURCE_REPLACED
                         || what.what() == PlanObstacle.SERVED_HALF_MOVED);
     }
 

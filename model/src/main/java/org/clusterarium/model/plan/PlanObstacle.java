@@ -409,6 +409,7 @@ public enum PlanObstacle {
     REPLICA_NOT_MOVED("{0} gave no usable answer, and did not become a replica of {1}"),
     SERVED_HALF_MOVED("{0} took over half-moved slots. Writes to them may be lost, and deleted keys may be back"),
     FOREIGN_SUCCESSOR("{0} came from another shard, and has replaced {1}. If it had not synced, keys are lost"),
+    SOURCE_REPLACED("{0} has replaced the source {1}. If it had not received all writes, those are lost"),
     KEYS_UNCONFIRMED("{0} did not confirm some keys in time. If clients deleted them meanwhile, they may be back"),
     IMPORT_MAY_WAKE(
             "{0} hung during its import. If it still hangs, kill it: when it wakes up, it can take the slots with old keys"),

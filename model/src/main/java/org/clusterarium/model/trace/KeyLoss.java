@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.NodeId;
  */
 public record KeyLoss(long timeMicros, NodeId master, long keys, NodeId former, long formerKeys) {
 
-    /** A restarted master with at least this share of its keys has lost none: some expire while it is down. */
+    /** A master with at least this share of its keys has lost none: some expire while it is down. */
     private static final double KEPT_SHARE = 0.9;
 
     /** Whether expiry cannot explain that only so many keys are left. */
@@ -41,19 +41,22 @@ public record KeyLoss(long timeMicros, NodeId master, long keys, NodeId former, 
         if (before == null || before.keys() == 0) {
             return Optional.empty();
         }
+        NodeStatus successor = timeline.snapshotAt(time - 1).nodes().get(master);
+        boolean wasBehind = !before.reachable() && successor != null && successor.isBehind(before);
         return timeline.snapshots(time, time + ProcessStory.NEAR_MICROS).stream()
                 // a lab reports a promotion before a poll shows it
                 .filter(then -> then.answers(master) && (former.equals(master) || isServing(master, then)))
                 .findFirst()
                 .filter(then -> isServing(master, then))
                 .map(then -> then.nodes().get(master))
-                .filter(status -> isLoss(before, status))
+                .filter(status -> isLoss(before, status, wasBehind))
                 .map(status -> new KeyLoss(time, master, status.keys(), former, before.keys()));
     }
 
-    private static boolean isLoss(NodeStatus before, NodeStatus now) {
+    /** @param wasBehind whether a replica had not received all writes of the failed master that it has replaced */
+    private static boolean isLoss(NodeStatus before, NodeStatus now, boolean wasBehind) {
         boolean isSame = before.id().equals(now.id());
-        if (isSame && now.hasRestartedSince(before)) {
+        if (wasBehind || isSame && now.hasRestartedSince(before)) {
             return now.hasKeyCount() && isFewer(now.keys(), before.keys());
         }
         // a master beyond a partition goes on taking writes, which the split brain tells

@@ -187,6 +187,23 @@ class IncidentTrackerTest {
                 .isEqualTo(isLoss ? List.of(new IncidentFact.KeysLost(back, M2, keysAfterwards, 1_000)) : List.of());
     }
 
+    @ParameterizedTest
+    @CsvSource({"4000, 680, true", "4000, 990, false", "5000, 680, false"})
+    void aReplicaThatTakesOverBehindItsMasterIsReported(long replicaOffset, long replicaKeys, boolean isLoss) {
+        keys.put(M2, 1_000L);
+        keys.put(R2, replicaKeys);
+        offsets.put(M2, 5_000L);
+        offsets.put(R2, replicaOffset);
+        poll(3);
+        dead = Set.of(M2);
+        poll(3);
+        topology = Sample.failedOver();
+        long promoted = poll(1);
+
+        assertThat(only().facts().stream().filter(IncidentFact.KeysLost.class::isInstance))
+                .isEqualTo(isLoss ? List.of(new IncidentFact.KeysLost(promoted, R2, replicaKeys, 1_000)) : List.of());
+    }
+
     @Test
     void aReplicaThatTakesOverWithoutTheKeysIsReported() {
         keys.put(M2, 1_000L);

@@ -142,7 +142,14 @@ class ReplicaRecoveryTest {
     void aSuccessorFromAnotherShardLeavesAMoveUnverified(int dead) {
         assertThat(doubtsOfTheMove(dead, 5))
                 .containsExactly(Reason.of(PlanObstacle.FOREIGN_SUCCESSOR, id(5), id(dead)));
-        assertThat(doubtsOfTheMove(dead, dead + 3)).isEmpty();
+    }
+
+    @Test
+    void aReplacedSourceLeavesAMoveUnverified() {
+        assertThat(doubtsOfTheMove(0, 3)).containsExactly(Reason.of(PlanObstacle.SOURCE_REPLACED, id(3), id(0)));
+        assertThat(doubtsOfTheMove(1, 4))
+                .as("the checks of the moved keys judge a new target")
+                .isEmpty();
     }
 
     /** The doubts about a move from master 0 to master 1, after a replica has replaced one of them. */

@@ -3,6 +3,7 @@ package org.clusterarium.test.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import javafx.scene.layout.Region;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
@@ -40,6 +41,12 @@ class PausedPictureWindowTest {
 
             window.press("show.configuration");
             Await.until("other tabs say it too", 10, () -> window.isShown("outage-pill"));
+            Region picker = (Region) window.node("deployment-picker");
+            Await.until(
+                    "the name of the deployment keeps its room",
+                    10,
+                    () -> window.get(() -> picker.getWidth() >= picker.prefWidth(-1) - 1));
+            window.picture("outage-on-another-tab");
             pair.send(0, "CONFIG", "SET", "min-replicas-to-write", "0");
             Await.until("the word is gone", 30, () -> !window.isShown("outage-pill"));
         }

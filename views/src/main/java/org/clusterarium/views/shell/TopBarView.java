@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -56,6 +57,7 @@ final class TopBarView extends HBox {
     private final MenuButton picker = new MenuButton();
     private final Pill simulated;
     private final Pill outage;
+    private final MigrationButton migration;
     private final Button mode = new Button();
     private final Pill label = new Pill("", Tone.MUTED);
     private final ConnectionDialogs dialogs;
@@ -92,8 +94,7 @@ final class TopBarView extends HBox {
         label.setId("label-pill");
         tabs = new TabBar(window.navigation(), messages);
         console = console();
-        MigrationButton migration =
-                new MigrationButton(window.fleet().migration(), () -> run.accept("migrate"), messages.locale());
+        migration = new MigrationButton(window.fleet().migration(), () -> run.accept("migrate"), messages.locale());
         subscriptions.add(migration::dispose);
         getChildren().addAll(fleet, picker, label, simulated, tabs, Parts.gap(), outage, migration, mode);
         operate.setId("operate-menu");
@@ -104,7 +105,13 @@ final class TopBarView extends HBox {
         operateBox.setAlignment(Pos.CENTER);
         getChildren().addAll(operateBox, console, search(() -> run.accept("palette")), settings(run));
         subscriptions.add(window.navigation().follow(this::fit));
-        subscriptions.add(widthProperty().subscribe(width -> fit()));
+        subscriptions.add(Changes.follow(
+                this::fit,
+                widthProperty(),
+                outage.visibleProperty(),
+                outage.widthProperty(),
+                migration.visibleProperty(),
+                migration.widthProperty()));
         subscriptions.add(window.zoomPercent().subscribe(percent -> fit()));
         subscriptions.add(viewModel.pills().subscribe(this::show));
         subscriptions.add(Changes.follow(
@@ -141,8 +148,13 @@ final class TopBarView extends HBox {
 
     /** In a narrow or zoomed window the buttons, and then the tabs, keep their icons only. */
     private void fit() {
-        ContentDisplay parts =
-                getWidth() < TERSE_BELOW_EM * window.em() ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT;
+        // a pill that comes and goes must not cut the name of the deployment
+        double room = getWidth()
+                - Stream.of(outage, migration)
+                        .filter(Region::isVisible)
+                        .mapToDouble(Region::getWidth)
+                        .sum();
+        ContentDisplay parts = room < TERSE_BELOW_EM * window.em() ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT;
         operate.setContentDisplay(parts);
         palette.setContentDisplay(parts);
         console.setContentDisplay(parts);

@@ -67,7 +67,7 @@ class HistoryViewModelTest {
                 Map.of());
 
         assertThat(Stream.of(refusal, split).min(Review.WORST_FIRST)).contains(split);
-        assertThat(words.headline(split, 0)).startsWith("two masters took writes");
+        assertThat(words.headline(split, 0)).startsWith("two servers were masters");
     }
 
     @Test
@@ -78,7 +78,7 @@ class HistoryViewModelTest {
                 new IncidentFact.NewFinding(600_000_000, new ReplicationFinding.SplitMasters(List.of()), end));
 
         assertThat(words.headline(new Incident(0, end, HealthState.OUTAGE, facts, Map.of()), 0))
-                .startsWith("two masters took writes")
+                .startsWith("two servers were masters")
                 .endsWith("01:10");
     }
 

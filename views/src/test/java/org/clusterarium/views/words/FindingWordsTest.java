@@ -172,7 +172,7 @@ class FindingWordsTest {
         assertThat(told.values())
                 .containsExactly(
                         "Masters 7001, 7002 and all their replicas are on one host, db1",
-                        "Masters 7001, 7002 have no replica that could take over",
+                        "Masters 7001, 7002 have no replica that is ready to take over",
                         "All replicas of master 7003 are on its own host, db3");
         assertThat(told.keySet().stream().flatMap(List::stream)).containsExactlyInAnyOrderElementsOf(findings);
     }

@@ -104,6 +104,11 @@ class HangingImportTest {
             cluster.server(0).kill();
 
             assertThat(exit).as(commands.said()).isZero();
+            // Redis can be quicker than the program: findings/import-that-has-failed-completes-after-a-failover.sh
+            assertThat(commands.said())
+                    .containsPattern(
+                            "Not verified: (.* has replaced the source|slots had moved before an interruption)")
+                    .doesNotContain("[OK]");
             assertThat(cluster.server(1).ask("GET", KEY)).isEqualTo("value");
         }
     }

@@ -47,6 +47,10 @@ final class RunProgress implements OperationListener {
 
     private volatile boolean isAttemptRunning;
     private volatile boolean byServers;
+
+    /** Whether {@link #byServers} held in any attempt. A dead source of the plan has no known method any more. */
+    private volatile boolean wasByServers;
+
     private volatile boolean spansFailover;
 
     /** Whether {@link #at} has reported a stall that has not ended yet. */
@@ -162,6 +166,9 @@ final class RunProgress implements OperationListener {
     void movesWith(Function<SlotMove, MoveDriver> drivers) {
         byServers = state.get().operation().plan().moves().stream()
                 .allMatch(move -> drivers.apply(move).isAtomic());
+        if (byServers) {
+            wasByServers = true;
+        }
     }
 
     /**
@@ -199,7 +206,7 @@ final class RunProgress implements OperationListener {
         }
         int done = Math.min(all, last.slots() + last.foundSlots());
         // servers that move slots themselves report no keys if they fail
-        boolean isMiscounted = byServers && (spansFailover || now.mayMiscountKeys());
+        boolean isMiscounted = wasByServers && (spansFailover || now.mayMiscountKeys());
         long keys = isMiscounted ? 0 : past.keys() + (isRunning ? last.keys() : 0);
         boolean isStalled = isRunning
                 && (done > 0 || isMoving(last))

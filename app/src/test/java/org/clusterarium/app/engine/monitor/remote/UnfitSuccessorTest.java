@@ -30,6 +30,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.Operations;
@@ -111,6 +112,42 @@ class UnfitSuccessorTest {
             Await.until(
                     "its keys are gone",
                     () -> findings(session).stream().noneMatch(ReplicationFinding.LastCopy.class::isInstance));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6_2", "REDIS_8_6"})
+    void aReplicaThatTakesOverWithoutTheNewerKeysIsNamed(TestServer version) {
+        try (TestDeployment cluster = TestDeployment.cluster(version, 3, 3);
+                RemoteSession session = open(cluster.server(1), journals);
+                FleetWatch fleet = new FleetWatch(name -> AlarmSuppression.NONE)) {
+            NodeId master = new NodeId(cluster.server(2).ask("CLUSTER", "MYID"));
+            NodeId replica = new NodeId(cluster.server(5).ask("CLUSTER", "MYID"));
+            IntStream.range(0, 70).forEach(key -> cluster.send(2, "SET", "{foo}" + key, "value"));
+            Await.until(
+                    "the replica has the older keys",
+                    () -> cluster.send(5, "DBSIZE").equals(new NodeReply.Int(70)));
+            cluster.send(5, "CONFIG", "SET", "masterauth", "wrong");
+            cluster.send(5, "CLIENT", "KILL", "TYPE", "master");
+            IntStream.range(70, 100).forEach(key -> cluster.send(2, "SET", "{foo}" + key, "value"));
+            fleet.watch(List.of(session));
+            Await.until(
+                    "all keys are counted",
+                    () -> fleet.now().stream()
+                            .map(status -> status.snapshot().nodes().get(master))
+                            .anyMatch(status -> status != null && status.keys() == 100));
+
+            cluster.server(2).kill();
+
+            Await.until(
+                    "the loss is found",
+                    () -> findings(session).contains(new ReplicationFinding.MasterLostKeys(replica, 70, 100, true)));
+            Await.until(
+                    "the incident has it",
+                    () -> fleet.now().stream()
+                            .flatMap(status -> status.incidents().stream())
+                            .flatMap(incident -> incident.facts().stream())
+                            .anyMatch(fact -> fact instanceof IncidentFact.KeysLost lost && lost.keys() == 70));
         }
     }
 

@@ -50,6 +50,9 @@ class RunProgressTest {
         progress.carryOver();
         attempt(6, 4, 50);
         assertThat(now().movedKeys()).as("0 stands for unknown").isZero();
+
+        progress.movesWith(move -> MoveDriver.SETSLOT);
+        assertThat(now().movedKeys()).as("the dead source has no known method").isZero();
     }
 
     @Test
