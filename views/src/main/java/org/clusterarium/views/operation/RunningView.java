@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -25,7 +26,6 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DetailsScroll;
@@ -290,10 +290,8 @@ final class RunningView extends VBox {
                 .awaited()
                 .filter(why -> why.what() == PlanObstacle.HEIR_MISSING || why.what() == PlanObstacle.HEIR_NOT_READY)
                 .isPresent();
-        List<SentinelStep.Prefer> unrestored =
-                hasEnded ? List.copyOf(state.unrestoredPriorities().values()) : List.of();
-        List<Reason> blocks = hasEnded ? FailoverBlock.warnings(state) : List.of();
-        String contentKey = host + "" + unrestored + blocks
+        List<String> unrestored = hasEnded ? unrestoredSettings(words, state) : List.of();
+        String contentKey = host + "" + unrestored
                 + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
                 + interrupted + awaited + problem + keysLeft
                 + model.areKeysUncounted().getValue() + isDone
@@ -313,8 +311,7 @@ final class RunningView extends VBox {
         if (isDone) {
             shown.addAll(verification(words, state));
         }
-        unrestored.forEach(step -> shown.add(priorityLeft(words, step)));
-        blocks.forEach(block -> shown.add(warning(words.reason(block))));
+        unrestored.forEach(setting -> shown.add(warning(setting)));
         if (!problem.isEmpty()) {
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
         }
@@ -350,9 +347,16 @@ final class RunningView extends VBox {
         return all;
     }
 
-    private static HBox priorityLeft(OperationWords words, SentinelStep.Prefer step) {
-        return warning(words.get(
-                "running.priorityLeft", words.name(step.replica()), step.priority(), Integer.toString(step.before())));
+    /** One sentence for each setting that the operation has changed for a while, and has not restored. */
+    private static List<String> unrestoredSettings(OperationWords words, OperationState state) {
+        Stream<String> priorities = state.unrestoredPriorities().values().stream()
+                .map(step -> words.get(
+                        "running.priorityLeft",
+                        words.name(step.replica()),
+                        step.priority(),
+                        Integer.toString(step.before())));
+        return Stream.concat(priorities, FailoverBlock.warnings(state).stream().map(words::reason))
+                .toList();
     }
 
     private HBox keysLeftNote(OperationWords words, List<Finding> keysLeft) {
