@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -142,6 +144,13 @@ public record Recovery(
             } else if (step.step() instanceof PlanStep.MoveSlots(var planned)
                     && resumeAs instanceof PlanStep.MoveSlots(var revised)) {
                 return doubtsOfMove(planned, revised, before, now);
+            } else if (step.step() instanceof PlanStep.Failover failover
+                    && verdict == Verdict.ALREADY_DONE
+                    && failover.mode() == FailoverMode.ORDERLY
+                    && now.has(Capability.BUS)
+                    && !now.isUsable(failover.master())) {
+                // the replica may have won an ordinary election
+                return List.of(Reason.of(PlanObstacle.FAILED_IN_HANDOVER, failover.master()));
             } else if (step.step() instanceof PlanStep.AwaitReplica(var replica, var planned)
                     && resumeAs instanceof PlanStep.AwaitReplica revised
                     && now.isUsable(planned)

@@ -27,7 +27,7 @@ public enum PlanObstacle {
     RESTORE_DATABASES(
             "The backup has keys in database {1}, but there is no database {1} on {0}. Use a Valkey 9 cluster with enough cluster-databases. Or load the file into a single server, and copy each database with cluster import --from-db"),
     RESTORE_NOT_EMPTY(
-            "Master {0} has {1} keys, but a restore needs an empty cluster. Create another cluster, or delete the keys with FLUSHALL on each master"),
+            "Master {0} has {1} keys, but a restore needs an empty cluster. Create another cluster, or delete the keys with FLUSHALL on each master. To restore one shard, start a spare server with its RDB file, and run cluster import --copy from there"),
     RESTORE_TOO_NEW(
             "Node {0} ({1}) cannot read {2} keys of the backup, because they need RDB version {3}. One of them is {4}. Restore the backup into servers of the version that it came from, or newer ones"),
     RESTORE_NO_ROOM("Master {0} has room for {1} MB but would get about {2} MB of keys. Raise maxmemory there first"),
@@ -220,7 +220,9 @@ public enum PlanObstacle {
             "{0} has room for {1} MB but would get about {2} MB of keys. It would then refuse writes. Raise its maxmemory"),
     SETTING_FILLS("These nodes use too much memory for this {0}, and would delete keys or refuse writes: {1}"),
     WRITES_NOT_PAUSED("{0} may have accepted writes during the failover. Acknowledged writes can be lost"),
-    MASTER_MAY_WAKE("{0} does not answer. If it hangs, kill it: when it wakes, it accepts writes that are then lost"),
+    FAILED_IN_HANDOVER("{0} failed during the failover. If its replica had not received all writes, those are lost"),
+    MASTER_MAY_WAKE(
+            "{0} does not answer. If its replica had not received all writes, those are lost. If {0} hangs, kill it: when it wakes, it accepts writes that are then lost"),
     TWO_MASTERS("{0} and {1} are both masters. Send REPLICAOF to one of them, which then loses its own writes"),
     SETTING_STOPS_CLIENTS("With this {0}, clients could no longer write to these nodes: {1}"),
     AOF_UNWRITTEN(
@@ -269,7 +271,7 @@ public enum PlanObstacle {
     SENTINEL_HAS_SWITCHED("Sentinel {0} names {1} now. Discard this plan, and look at the findings again"),
     SENTINEL_USES_IP("Sentinel {0} may refuse the host name {1}. Connect to that server by its IP address"),
     NO_RESET_NOW(
-            "{0} is down or failing over. If you reset the Sentinels now, they would stop the failover. Wait until it is over"),
+            "{0} is down or failing over. If you reset the Sentinels now, they would stop the failover. Wait until it is over. If the master runs and only refuses the Sentinels, send SENTINEL RESET to each of them yourself"),
     SERVER_FORGOTTEN(
             "The Sentinels of {1} would forget {0}, which does not answer. If it starts again, it takes writes as a second master, and no Sentinel makes it a replica. Start it before the reset"),
     SENTINELS_LACK_RIGHTS(

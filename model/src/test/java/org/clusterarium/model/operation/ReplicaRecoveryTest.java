@@ -152,6 +152,25 @@ class ReplicaRecoveryTest {
                 .isEmpty();
     }
 
+    @Test
+    void anInterruptedFailoverWhoseMasterHasFailedIsNotVerified() {
+        Plan failover = plan(PlanKind.FAILOVER, new PlanStep.Failover(id(4), id(1), FailoverMode.ORDERLY));
+        OperationState begun = after(0, failover, BEFORE).after(new OperationEvent.Begun(0));
+        ClusterTopology swapped = Projection.after(BEFORE, failover);
+        ClusterTopology failed = Clusters.failed(swapped, id(1));
+
+        assertThat(RecoveryAdvisor.advise(begun, views(failed, 0, 2, 4))
+                        .steps()
+                        .getFirst()
+                        .doubts(BEFORE, failed))
+                .containsExactly(Reason.of(PlanObstacle.FAILED_IN_HANDOVER, id(1)));
+        assertThat(RecoveryAdvisor.advise(begun, views(swapped, 0, 1, 2, 4))
+                        .steps()
+                        .getFirst()
+                        .doubts(BEFORE, swapped))
+                .isEmpty();
+    }
+
     /** The doubts about a move from master 0 to master 1, after a replica has replaced one of them. */
     private static List<Reason> doubtsOfTheMove(int dead, int successor) {
         Plan move =

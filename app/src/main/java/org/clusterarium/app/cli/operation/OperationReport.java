@@ -248,6 +248,7 @@ final class OperationReport implements OperationListener {
             } else if (phase != OperationPhase.DONE) {
                 printDoubts(state.unverifiedReasons().stream()
                         .filter(doubt -> doubt.what() == PlanObstacle.IMPORT_MAY_WAKE
+                                || doubt.what() == PlanObstacle.FAILED_IN_HANDOVER
                                 || doubt.what() == PlanObstacle.CHECK_TARGET_RESTARTED)
                         .toList());
                 texts(FailoverBlock.warnings(state)).forEach(block -> console.println("[WARNING] " + block + "."));

@@ -3,9 +3,11 @@ package org.clusterarium.app.engine.operation.step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -16,6 +18,7 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * {@link PlanStep.Failover}: promotes a replica by CLUSTER FAILOVER. If an orderly failover lasts more than a second, the step does it without votes.
@@ -146,12 +149,29 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                 .isPresent();
     }
 
-    /** The members' views, except those of nodes that were told to forget the replica. They learn of it again in a minute. */
+    /**
+     * The members' views, except those of nodes that were told to forget the replica. They learn of it again in a minute.
+     * Doubts the result of an orderly failover if they show that the master has failed.
+     */
     private List<ClusterTopology> views(StepIo io) {
-        return io.views(context.members()).stream()
+        List<NodeAddress> members = context.members();
+        List<NodeReply> replies = io.askEach(members, ServerQuery.VIEW);
+        List<ClusterTopology> views = ServerQuery.views(replies).stream()
                 .map(NodeView::topology)
                 .filter(view -> view.node(step.replica()).isPresent())
                 .toList();
+        int master = members.indexOf(context.addressOf(step.master()));
+        if (isOrderly() && master >= 0 && hasMasterFailed(replies.get(master), views)) {
+            // the replica can then win an ordinary election, which does not wait for the last writes
+            io.progress().doubt(PlanObstacle.FAILED_IN_HANDOVER, step.master());
+        }
+        return views;
+    }
+
+    /** A late reply alone is no failure, because a master before 6.2 pauses all its clients for the failover. */
+    private boolean hasMasterFailed(NodeReply ofMaster, List<ClusterTopology> views) {
+        return !ofMaster.answered() && !MigrateCommand.isTimeout(ofMaster)
+                || views.stream().anyMatch(view -> HangWatch.hasFailed(step.master(), view));
     }
 
     private boolean isOrderly() {
