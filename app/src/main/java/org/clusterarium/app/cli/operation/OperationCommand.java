@@ -347,14 +347,8 @@ public abstract class OperationCommand extends ServerCommand {
         try {
             Preflight.requireAccess(context(session), planned.plan(), planned.topology());
         } catch (RefusedException refused) {
-            throw withAddresses(refused, planned, "");
+            throw planned.withAddresses(refused, "");
         }
-    }
-
-    /** Replaces the ids of nodes in a refusal, and appends the hint. The session does not know the ids of the plan's new nodes. */
-    private static RefusedException withAddresses(RefusedException refused, PreviewedPlan planned, String hint) {
-        PlainNames names = new PlainNames(planned.topology(), planned.plan().nodes());
-        return new RefusedException(names.in(String.valueOf(refused.getMessage())) + hint, refused.reason());
     }
 
     /** Warns about anything that would stop the plan from starting. Returns false only if a server lacks a command, because another user may run the plan. */
@@ -397,7 +391,7 @@ public abstract class OperationCommand extends ServerCommand {
                     " Nothing was changed; if it is gone for good, run sentinel reset --forget-servers.";
                 default -> "";
             };
-            throw withAddresses(refused, planned, hint);
+            throw planned.withAddresses(refused, hint);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.preflight.MoveRisks;
 import org.clusterarium.app.engine.session.PlainNames;
@@ -80,12 +81,27 @@ public record PreviewedPlan(
 
     /** Returns a copy with the measured contents of the slots that move. This reads their keys. */
     PreviewedPlan measured(OperationContext context, Console console) {
-        return with(MoveRisks.of(context, plan, topology(), new KeyProgress(console)));
+        return withFound(() -> MoveRisks.of(context, plan, topology(), new KeyProgress(console)));
     }
 
     /** Returns a copy with the risks that need no scan of keys. Used when the user skips the preview. */
     PreviewedPlan withoutScan(OperationContext context) {
-        return with(MoveContents.ofRisks(MoveRisks.withoutScan(context, plan, topology(), pace.isLimited())));
+        return withFound(
+                () -> MoveContents.ofRisks(MoveRisks.withoutScan(context, plan, topology(), pace.isLimited())));
+    }
+
+    private PreviewedPlan withFound(Supplier<MoveContents> search) {
+        try {
+            return with(search.get());
+        } catch (RefusedException refused) {
+            throw withAddresses(refused, "");
+        }
+    }
+
+    /** Replaces the ids of nodes in a refusal, and appends the hint. The session does not know the ids of the plan's new nodes. */
+    RefusedException withAddresses(RefusedException refused, String hint) {
+        PlainNames names = new PlainNames(topology(), plan.nodes());
+        return new RefusedException(names.in(String.valueOf(refused.getMessage())) + hint, refused.reason());
     }
 
     /** Refuses the plan if a later survey shows a harm or a loss of keys that this preview did not. */

@@ -248,6 +248,20 @@ class JoiningTest {
                 .isEqualTo(option.equals("--yes"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--replica", "--rebalance"})
+    void aNewcomerThatIsTooOldIsNamedByItsAddress(String option) {
+        TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 1, 0);
+        started.add(cluster);
+        cluster.send(0, "SET", "{06S}", "value");
+        String old = fresh().hostAndPort();
+
+        assertThat(run("add-node", old, cluster.addresses().get(0).hostAndPort(), option, "--yes"))
+                .isOne();
+
+        assertThat(commands.said()).contains(old + " (Redis 7.0", "cannot read");
+    }
+
     @Test
     void aNewcomerOfAProductWithAnotherBusIsRefused() {
         TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 1, 0);
