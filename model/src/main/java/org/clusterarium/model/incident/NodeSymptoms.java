@@ -158,13 +158,17 @@ final class NodeSymptoms {
                 boolean isSilent = now.isSilent(node);
                 long since =
                         isProvenLate || isSilent && !before.hasNoAnswer() ? now.stoppedMicros(node.id()) : changeMicros;
-                reportLostServer(
-                        hasHandedOver(was, node, now) ? node.withSlots(SlotSet.EMPTY) : was,
-                        before,
-                        isSilent,
-                        Math.max(since, gapEndMicros));
+                reportLostServer(asFailed(was, node, now), before, isSilent, Math.max(since, gapEndMicros));
             }
         }
+    }
+
+    /** A lost server with the role of its last answer. A master has the slots that its peers list now, because a move may have ended since. */
+    private static ClusterNode asFailed(ClusterNode was, ClusterNode node, PollResult now) {
+        if (hasHandedOver(was, node, now)) {
+            return node.withSlots(SlotSet.EMPTY);
+        }
+        return was.slots().isEmpty() || node.slots().isEmpty() ? was : was.withSlots(node.slots());
     }
 
     /** Reports a lost replica as a master if the cluster says that it has got slots. It was promoted between its last answer and its failure. */

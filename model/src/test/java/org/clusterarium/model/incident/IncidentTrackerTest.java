@@ -217,6 +217,26 @@ class IncidentTrackerTest {
     }
 
     @Test
+    void aMasterThatFailsRightAfterAMoveRefusesItsNewSlotsToo() {
+        poll(3);
+        SlotSet moved = SlotSet.of(new SlotRange(0, 99));
+        topology = topology.with(topology.nodes().stream()
+                .map(node -> node.withSlots(
+                        node.id().equals(M2)
+                                ? node.slots().plus(moved)
+                                : node.slots().minus(moved)))
+                .toList());
+        dead = Set.of(M2);
+        flag(M2);
+        poll(10);
+
+        assertThat(only().facts())
+                .filteredOn(IncidentFact.WritesRefused.class::isInstance)
+                .extracting("slots")
+                .containsExactly(5_562);
+    }
+
+    @Test
     void aMasterThatStopsRightAfterAPlannedFailoverIsNoOutage() {
         poll(3);
         topology = Sample.returned();

@@ -15,18 +15,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The target of an atomic migration hangs before or in the handover: findings/woken-target-of-an-atomic-migration-takes-slots-with-old-keys.sh. */
+/**
+ * An end of an atomic migration fails before or in the handover: findings/woken-target-of-an-atomic-migration-takes-slots-with-old-keys.sh.
+ * Each case waits for a word in the source's task. Valkey's first states can pass between two looks, so EXPORT stands for any of them.
+ */
 @Tag("slow")
 class HangingImportTest {
     private static final String KEY = "{06S}";
 
     @ParameterizedTest
-    @CsvSource({
-        "REDIS_8_8,wait-rdbchannel",
-        "REDIS_8_8,stream-eof",
-        "VALKEY_9,reading-establish-response",
-        "VALKEY_9,failover-granted"
-    })
+    @CsvSource({"REDIS_8_8,wait-rdbchannel", "REDIS_8_8,stream-eof", "VALKEY_9,EXPORT", "VALKEY_9,failover-granted"})
     void theSuccessorGetsTheSlotAndTheUserIsToldToKillTheOldTarget(
             TestServer server, String state, @TempDir Path folder) {
         Commands commands = new Commands(folder);
@@ -65,8 +63,8 @@ class HangingImportTest {
     @CsvSource({
         "REDIS_8_8,wait-rdbchannel,true",
         "REDIS_8_8,wait-rdbchannel,false",
-        "VALKEY_9,reading-establish-response,true",
-        "VALKEY_9,reading-establish-response,false"
+        "VALKEY_9,EXPORT,true",
+        "VALKEY_9,EXPORT,false"
     })
     void theSuccessorOfTheSourceEndsTheMove(TestServer server, String state, boolean dies, @TempDir Path folder) {
         Commands commands = new Commands(folder);
