@@ -67,6 +67,7 @@ public record Notice(Kind kind, List<Object> facts) {
         NOT_DELETED(Level.NOTE),
         STILL_DIFFERENT(Level.NOTE),
         STILL_WRITABLE(Level.NOTE),
+        SERVERS_MISSED(Level.NOTE),
         REPLICA_BEHIND(Level.NOTE),
         REPLICA_REFUSED(Level.NOTE),
 
@@ -147,6 +148,7 @@ public record Notice(Kind kind, List<Object> facts) {
                             NOT_DELETED,
                             STILL_DIFFERENT,
                             STILL_WRITABLE,
+                            SERVERS_MISSED,
                             LATE_SCRIPT,
                             REPLICA_BEHIND,
                             REPLICA_REFUSED)

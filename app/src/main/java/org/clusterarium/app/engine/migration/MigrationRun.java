@@ -334,6 +334,7 @@ public final class MigrationRun implements Migration {
                     Kind.SOURCE_CHECKED,
                     Kind.SOURCE_STOPPED,
                     Kind.STILL_WRITABLE,
+                    Kind.SERVERS_MISSED,
                     Kind.STILL_READ_ONLY));
         }
         progress.note(current.proof());
@@ -348,6 +349,7 @@ public final class MigrationRun implements Migration {
                         : now.from().writeStop().usesRights() ? Kind.SOURCE_CHECKED : Kind.SOURCE_STOPPED,
                 now.from().name()));
         from.stillClosed().ifPresent(progress::note);
+        from.side().missedServers().ifPresent(progress::note);
     }
 
     /** Repeats work that must be done although a server is failing over. */

@@ -12,6 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.DirectSocket;
 import org.clusterarium.app.engine.connect.FailureText;
 import org.clusterarium.app.engine.connect.ServerGateway;
@@ -48,6 +50,9 @@ public final class Side {
     private volatile Optional<String> movedMaster = Optional.empty();
     private volatile Layout lastLayout = new Layout(false, List.of(), List.of());
     private volatile List<NodeId> nodes = List.of();
+
+    /** The servers of this side that did not answer the last poll. */
+    private volatile List<NodeAddress> silentServers = List.of();
 
     /** The servers that were all masters at the last poll, although neither a cluster nor Sentinels choose between them; empty if there was at most one. */
     private volatile List<String> rivalMasters = List.of();
@@ -119,7 +124,34 @@ public final class Side {
         }
         knownServers.addAll(layout.servers());
         nodes = answers.stream().flatMap(answer -> answer.id().stream()).toList();
+        silentServers = silentServers(answers, layout);
         return layout;
+    }
+
+    /** Outside a cluster, earlier servers count too: no server lists a master that was replaced while it hung. */
+    private List<NodeAddress> silentServers(List<NodeObservation> answers, Layout layout) {
+        Stream<NodeAddress> listed = answers.stream()
+                .flatMap(answer -> answer.view().nodes().stream())
+                .filter(node ->
+                        !nodes.contains(node.id()) && !node.address().host().isEmpty())
+                .map(node -> gateway.routes().reachable(node.address()).withoutBus());
+        Stream<NodeAddress> earlier = layout.isCluster()
+                ? Stream.empty()
+                : Stream.concat(lastLayout.servers().stream(), silentServers.stream());
+        return Stream.concat(listed, earlier)
+                .distinct()
+                .filter(server -> !layout.servers().contains(server))
+                .toList();
+    }
+
+    /** Names the servers that a switch has not reached, as of the last poll; empty if all answered. */
+    Optional<Notice> missedServers() {
+        return Optional.of(silentServers.stream()
+                        .map(NodeAddress::hostAndPort)
+                        .sorted()
+                        .collect(Collectors.joining(", ")))
+                .filter(servers -> !servers.isEmpty())
+                .map(servers -> Notice.of(Kind.SERVERS_MISSED, servers));
     }
 
     private void noteMasters(List<String> masters) {

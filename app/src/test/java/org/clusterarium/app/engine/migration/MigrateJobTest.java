@@ -14,8 +14,10 @@ import org.clusterarium.app.engine.storage.SettingsFile;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.history.Change;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -68,7 +70,9 @@ class MigrateJobTest {
             old.run("SELECT 3; FLUSHDB");
 
             done(old, cluster, "--yes --switch");
-            assertThat(commands.out()).contains("Switched to", "Writes were stopped for");
+            assertThat(commands.out())
+                    .contains("Switched to", "Writes were stopped for")
+                    .doesNotContain("did not reach");
             assertThat(cluster.content()).hasSize(2).isEqualTo(old.content());
             assertThat(cluster.masters().stream()
                             .map(master -> MigrationServers.words(cluster.at(master, "DBSIZE")))
@@ -96,6 +100,36 @@ class MigrateJobTest {
                             .find(Set.of(AddressId.of(old.masters().getFirst())), 0, Long.MAX_VALUE))
                     .extracting(Change.Operated::kind)
                     .containsExactly(PlanKind.MIGRATION, PlanKind.MIGRATION);
+        }
+    }
+
+    @Test
+    void aSwitchThatMissesAReplicaOfTheSourceIsNotVerified() throws Exception {
+        try (MigrationServers source = MigrationServers.cluster(TestServer.REDIS_7, 3, true);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
+            source.run("SET key value");
+            NodeAddress replica = source.all().getLast();
+            source.server(replica).kill();
+
+            done(source, target, "--yes --switch");
+
+            assertThat(commands.said())
+                    .contains("did not reach these servers: " + replica.hostAndPort() + ".")
+                    .doesNotContain("[OK]");
+        }
+    }
+
+    @Test
+    void aSwitchThatMissesAFormerServerOfTheSentinelsIsNotVerified() throws Exception {
+        try (MigrationServers source = MigrationServers.withSentinel(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
+                Running running = new Running(folder, source, target)) {
+            running.awaitFollowing();
+            source.server(source.all().getLast()).kill();
+
+            running.switchOver();
+
+            assertThat(running.notes()).contains(Notice.Kind.SERVERS_MISSED);
         }
     }
 
