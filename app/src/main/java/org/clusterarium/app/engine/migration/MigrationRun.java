@@ -248,6 +248,7 @@ public final class MigrationRun implements Migration {
         change.run(wanted.redirect, hasWayBack && now.to().refusedReplication().isEmpty());
         recordSwitch(beganMicros);
         reportSwitchChecks(current, now);
+        change.missedServers().ifPresent(progress::note);
         WriteAccess left = from;
         from = to;
         to = left;
@@ -349,7 +350,6 @@ public final class MigrationRun implements Migration {
                         : now.from().writeStop().usesRights() ? Kind.SOURCE_CHECKED : Kind.SOURCE_STOPPED,
                 now.from().name()));
         from.stillClosed().ifPresent(progress::note);
-        from.side().missedServers().ifPresent(progress::note);
     }
 
     /** Repeats work that must be done although a server is failing over. */

@@ -144,7 +144,7 @@ public final class Side {
                 .toList();
     }
 
-    /** Names the servers that a switch has not reached, as of the last poll; empty if all answered. */
+    /** Names the servers that were silent at the last poll, for a switch that follows it; empty if all answered. */
     Optional<Notice> missedServers() {
         return Optional.of(silentServers.stream()
                         .map(NodeAddress::hostAndPort)

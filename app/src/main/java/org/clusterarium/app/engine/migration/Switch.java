@@ -50,6 +50,7 @@ final class Switch {
     private final boolean stopsWrites;
     private boolean hasFence;
     private long beganMillis;
+    private Optional<Notice> missedServers = Optional.empty();
 
     /** @param sourceInventory the source as it is now. If it refuses a command of the switch, the user has stopped the applications instead */
     Switch(
@@ -76,6 +77,7 @@ final class Switch {
         source.links().close();
         target.links().close();
         Layout from = source.side().completeLayout();
+        missedServers = source.side().missedServers();
         direction.requireSameTarget();
         if (canFollow) {
             direction.target.layout().addresses().forEach(this::createBacklog);
@@ -265,6 +267,11 @@ final class Switch {
                 source.unpause();
             }
         }
+    }
+
+    /** Names the servers of the source that were silent when the switch began. It has not made them read-only, even if they answer by now. */
+    Optional<Notice> missedServers() {
+        return missedServers;
     }
 
     /** Returns the time since writes were paused. */
