@@ -30,24 +30,13 @@ class HangingImportTest {
         Commands commands = new Commands(folder);
         try (TestDeployment cluster = patientCluster(server)) {
             cluster.send(0, "SET", KEY, "value");
-            String target = cluster.addresses().get(1).hostAndPort();
             CompletableFuture<Void> hang = CompletableFuture.runAsync(
                     () -> Await.until(
                             "the migration is at " + state,
                             () -> takeTurns(cluster, server).contains(state)),
                     Thread::startVirtualThread);
 
-            int exit = commands.execute(
-                    "cluster",
-                    "reshard",
-                    target,
-                    "--slot-ranges",
-                    "0",
-                    "--to",
-                    target,
-                    "--timeout",
-                    "3600000",
-                    "--yes");
+            int exit = moveFirstSlot(commands, cluster);
 
             hang.join();
             cluster.server(1).kill();
@@ -72,7 +61,6 @@ class HangingImportTest {
             cluster.send(0, "SET", KEY, "value");
             Await.until(
                     "the replica has the key", () -> cluster.send(3, "DBSIZE").equals(new NodeReply.Int(1)));
-            String target = cluster.addresses().get(1).hostAndPort();
             CompletableFuture<Void> failure = CompletableFuture.runAsync(
                     () -> {
                         Await.until(
@@ -87,17 +75,7 @@ class HangingImportTest {
                     },
                     Thread::startVirtualThread);
 
-            int exit = commands.execute(
-                    "cluster",
-                    "reshard",
-                    target,
-                    "--slot-ranges",
-                    "0",
-                    "--to",
-                    target,
-                    "--timeout",
-                    "3600000",
-                    "--yes");
+            int exit = moveFirstSlot(commands, cluster);
             failure.join();
             cluster.server(0).kill();
 
@@ -109,6 +87,12 @@ class HangingImportTest {
                     .doesNotContain("[OK]");
             assertThat(cluster.server(1).ask("GET", KEY)).isEqualTo("value");
         }
+    }
+
+    private static int moveFirstSlot(Commands commands, TestDeployment cluster) {
+        String target = cluster.addresses().get(1).hostAndPort();
+        return commands.execute(
+                "cluster", "reshard", target, "--slot-ranges", "0", "--to", target, "--timeout", "3600000", "--yes");
     }
 
     /** Its servers wait an hour for each other in a migration. So a move ends only if it does not wait for them. */
