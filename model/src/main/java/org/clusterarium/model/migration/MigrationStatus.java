@@ -10,7 +10,7 @@ import org.clusterarium.model.key.KeyId;
  *
  * @param from name of the deployment that applications use
  * @param to name of the deployment that follows it
- * @param copiedKeys from snapshots and by reading single keys, since this process began
+ * @param copiedKeys from snapshots and by reading single keys, since this process began. A new snapshot of a slot replaces its count
  * @param sourceKeys at the last count
  * @param writtenBytes to the target, since this process began
  * @param delayBytes that the source has sent and the target does not have yet

@@ -74,7 +74,7 @@ public final class ImportCommand extends OperationCommand.Throttled {
         try {
             filled = OutsideServer.databases(cluster.session().gateway().forPolling(), source);
         } catch (RefusedException refused) {
-            if (refused.reason().what() == PlanObstacle.GIVES_NO_ANSWER) {
+            if (refused.reason().what() != PlanObstacle.TELLS_NOTHING) {
                 throw refused;
             }
             throw new RefusedException(

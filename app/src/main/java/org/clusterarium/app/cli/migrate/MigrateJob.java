@@ -194,9 +194,10 @@ final class MigrateJob {
     /** Prints what has changed since the last status, and repeats the progress line every 10 seconds. */
     private void printStatus(MigrationStatus now, boolean isRunning) {
         List<String> lines = new ArrayList<>();
-        now.notes().stream()
-                .skip(lastStatus.map(before -> before.notes().size()).orElse(0))
-                .forEach(note -> lines.add("[NOTE] " + words.of(note)));
+        // a migration also withdraws notes, so their number does not tell which are new
+        List<Notice> newNotes = new ArrayList<>(now.notes());
+        lastStatus.ifPresent(before -> before.notes().forEach(newNotes::remove));
+        newNotes.forEach(note -> lines.add("[NOTE] " + words.of(note)));
         now.comparison().examples().stream()
                 .skip(lastStatus
                         .map(before -> before.comparison().examples().size())

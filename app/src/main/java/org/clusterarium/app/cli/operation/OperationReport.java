@@ -355,7 +355,7 @@ final class OperationReport implements OperationListener {
         return switch (reason.what()) {
             case KEY_EXISTS ->
                 Optional.of(
-                        "cluster resume --replace overwrites such keys with those of the source. To keep a key of the cluster, delete it in the source, and resume.");
+                        "cluster resume --replace overwrites such keys with those of the source. --keep-target keeps those of the cluster.");
             case NOT_RESET ->
                 reason.text().contains("containing keys")
                         ? Optional.of(

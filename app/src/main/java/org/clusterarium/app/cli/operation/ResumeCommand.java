@@ -75,7 +75,8 @@ public final class ResumeCommand extends ServerCommand {
             names = "--keep-target",
             description = {
                 "After BUSYKEY in a move of slots: keep the keys that the target has, and delete them at the source.",
-                "For a source that has restarted with older data."
+                "For a source that has restarted with older data.",
+                "In an import: keep the keys that the cluster has. They stay in the source too."
             })
     private boolean keepTarget;
 
@@ -121,9 +122,9 @@ public final class ResumeCommand extends ServerCommand {
     private int end(Session session, ConnectionRequest request, Path path, RunnerOptions options) throws IOException {
         List<NodeView> views = session.views();
         Plan plan = OperationRun.left(path).operation().plan();
-        if (keepTarget && plan.kind() == PlanKind.IMPORT) {
-            throw usageError(
-                    "--keep-target is for moves of slots. To keep a key of the cluster, delete it in the source of the import, and resume.");
+        if (keepTarget
+                && plan.steps().stream().anyMatch(step -> step instanceof PlanStep.ImportKeys keys && keys.replace())) {
+            throw usageError("--keep-target cannot continue an import that began with --replace.");
         }
         // a user who repeats an interrupted --roll-back wants it to go on, and not the first operation again
         boolean rollsBack = ending != null && ending.rollBack && plan.kind() != PlanKind.UNDO;

@@ -183,7 +183,7 @@ final class Follower implements AutoCloseable {
         cursors.put(spool, cursor);
         spool.confirmed(from.bytes());
         if (from.bytes() < spool.head().snapshotBytes()) {
-            cursor.copy = new SnapshotCopy(spool, from.bytes(), streams, replay, target, run.values);
+            cursor.copy = new SnapshotCopy(spool, from.bytes(), replay, run);
         } else if (from.bytes() == 0) {
             replay.begin(spool.number(), replay.before(spool.number(), 0, streams.claimedBy(spool)));
         }
@@ -210,9 +210,7 @@ final class Follower implements AutoCloseable {
         Pace pace = run.progress.pace;
         int allowed = pace.allowed();
         if (allowed > 0) {
-            int keys = copy.step(allowed);
-            pace.used(keys);
-            run.progress.copiedKeys.addAndGet(keys);
+            pace.used(copy.step(allowed));
         }
         if (copy.isDone()) {
             copy.close();
@@ -319,7 +317,7 @@ final class Follower implements AutoCloseable {
                     .filter(any -> value.offset().isPresent());
             if (streams.isScanning()) {
                 replay.copied(key, writes, Replay.NO_STREAM, 0);
-                run.progress.copiedKeys.incrementAndGet();
+                run.progress.countCopy(key.slot());
             } else if (spool.isPresent()) {
                 replay.copied(
                         key,

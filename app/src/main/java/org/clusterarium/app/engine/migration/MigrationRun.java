@@ -431,7 +431,7 @@ public final class MigrationRun implements Migration {
                 sides.from().name(),
                 sides.to().name(),
                 phase(current),
-                progress.copiedKeys.get(),
+                progress.copiedKeys(),
                 sides.from().allKeys(),
                 progress.writtenBytes(),
                 current.map(Direction::delayBytes).orElse(0L),

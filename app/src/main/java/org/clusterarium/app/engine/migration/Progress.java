@@ -5,10 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Collectors;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.SlotSet;
 
 /** The state that the threads of a migration share and report to the user: counters, notes, pause and stop. Thread-safe. */
 final class Progress {
@@ -16,9 +19,10 @@ final class Progress {
     private static final int MAX_NOTES = 1_000;
 
     final Pace pace = new Pace();
-    final AtomicLong copiedKeys = new AtomicLong();
     final AtomicLong comparedKeys = new AtomicLong();
 
+    private final AtomicLong copiedKeys = new AtomicLong();
+    private final AtomicLongArray copiedBySlot = new AtomicLongArray(HashSlot.COUNT);
     private final AtomicLong writtenBytes = new AtomicLong();
     private final AtomicLong differences = new AtomicLong();
     private final List<MigrationStatus.Difference> examples = new CopyOnWriteArrayList<>();
@@ -27,6 +31,20 @@ final class Progress {
     private volatile boolean isStopping;
     private volatile boolean isPaused;
     private volatile boolean isHurried;
+
+    void countCopy(int slot) {
+        copiedBySlot.incrementAndGet(slot);
+        copiedKeys.incrementAndGet();
+    }
+
+    /** Takes the keys of these slots out of the count, because they are copied again. */
+    void forgetCopies(SlotSet slots) {
+        slots.stream().forEach(slot -> copiedKeys.addAndGet(-copiedBySlot.getAndSet(slot, 0)));
+    }
+
+    long copiedKeys() {
+        return copiedKeys.get();
+    }
 
     void wrote(long bytes) {
         writtenBytes.addAndGet(bytes);

@@ -42,7 +42,7 @@ public final class Side {
     private final String name;
     private final String sshServer;
     private final ServerGateway gateway;
-    private final Supplier<Optional<NodeAddress>> sentinels;
+    private final Supplier<Optional<SentinelView>> sentinels;
     private final List<NodeAddress> seeds;
     private final Set<NodeAddress> knownServers = new LinkedHashSet<>();
     private volatile List<String> recordedPlaces = List.of();
@@ -63,11 +63,18 @@ public final class Side {
     private volatile Optional<String> lastMaster = Optional.empty();
 
     /**
+     * What the Sentinels say about a deployment now.
+     *
+     * @param lostReplicas that they cannot reach. An old master that hangs is among them, and no server lists it
+     */
+    public record SentinelView(NodeAddress master, List<NodeAddress> lostReplicas) {}
+
+    /**
      * @param sshServer the SSH server in front of the deployment, or empty; behind it, the same address can be a different server
      * @param gateway in mode OPERATE
      * @param seeds the addresses that the user has named
      * @param servers the reachable addresses of the known servers
-     * @param sentinels asks the Sentinels for the master's current address; empty without Sentinels, or if none answers
+     * @param sentinels asks the Sentinels; empty without Sentinels, or if none answers
      */
     public Side(
             String name,
@@ -75,7 +82,7 @@ public final class Side {
             ServerGateway gateway,
             List<NodeAddress> seeds,
             List<NodeAddress> servers,
-            Supplier<Optional<NodeAddress>> sentinels) {
+            Supplier<Optional<SentinelView>> sentinels) {
         this.name = name;
         this.sshServer = sshServer;
         this.gateway = gateway;
@@ -99,7 +106,8 @@ public final class Side {
     }
 
     private Layout queryLayout() {
-        Optional<NodeAddress> sentinelMaster = sentinels.get().map(NodeAddress::withoutBus);
+        Optional<SentinelView> watched = sentinels.get();
+        Optional<NodeAddress> sentinelMaster = watched.map(view -> view.master().withoutBus());
         hasSentinels |= sentinelMaster.isPresent();
         if (hasSentinels && sentinelMaster.isEmpty()) {
             // report no master while no Sentinel answers: they may have promoted a replica behind a partition
@@ -124,12 +132,13 @@ public final class Side {
         }
         knownServers.addAll(layout.servers());
         nodes = answers.stream().flatMap(answer -> answer.id().stream()).toList();
-        silentServers = silentServers(answers, layout);
+        silentServers = silentServers(
+                answers, layout, watched.map(SentinelView::lostReplicas).orElse(List.of()));
         return layout;
     }
 
     /** Outside a cluster, earlier servers count too: no server lists a master that was replaced while it hung. */
-    private List<NodeAddress> silentServers(List<NodeObservation> answers, Layout layout) {
+    private List<NodeAddress> silentServers(List<NodeObservation> answers, Layout layout, List<NodeAddress> lost) {
         Stream<NodeAddress> listed = answers.stream()
                 .flatMap(answer -> answer.view().nodes().stream())
                 .filter(node ->
@@ -138,7 +147,8 @@ public final class Side {
         Stream<NodeAddress> earlier = layout.isCluster()
                 ? Stream.empty()
                 : Stream.concat(lastLayout.servers().stream(), silentServers.stream());
-        return Stream.concat(listed, earlier)
+        return Stream.of(listed, earlier, lost.stream().map(NodeAddress::withoutBus))
+                .flatMap(servers -> servers)
                 .distinct()
                 .filter(server -> !layout.servers().contains(server))
                 .toList();

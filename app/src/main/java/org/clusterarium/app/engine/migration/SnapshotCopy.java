@@ -33,6 +33,7 @@ final class SnapshotCopy implements AutoCloseable {
     private final Replay replay;
     private final Target target;
     private final Values values;
+    private final Progress progress;
     private final ShardFile source;
     private final RdbFile file;
     private final SlotSet slotsToCopy;
@@ -44,12 +45,13 @@ final class SnapshotCopy implements AutoCloseable {
     private long position;
 
     /** @param from the target has the keys before this position */
-    SnapshotCopy(Spool spool, long from, Streams streams, Replay replay, Target target, Values values)
-            throws IOException {
+    SnapshotCopy(Spool spool, long from, Replay replay, Direction run) throws IOException {
+        Streams streams = run.streams;
         this.spool = spool;
         this.replay = replay;
-        this.target = target;
-        this.values = values;
+        this.target = run.target;
+        this.values = run.values;
+        this.progress = run.progress;
         this.position = from;
         this.hasAbsoluteSet = values.to().has(Ability.ABSOLUTE_SET);
         this.slotsToCopy = replay.before(spool.number(), spool.head().snapshotBytes(), streams.claimedBy(spool));
@@ -69,6 +71,7 @@ final class SnapshotCopy implements AutoCloseable {
         if (!untouched.isEmpty()) {
             requireNoLoss(values.isWayBack() ? untouched : untouched.and(replay.copiedEarlier()));
             target.scan(untouched, values, target::delete);
+            progress.forgetCopies(untouched);
             replay.begin(spool.number(), untouched);
         }
     }
@@ -119,6 +122,7 @@ final class SnapshotCopy implements AutoCloseable {
                         .computeIfAbsent(file.database(), any -> new ArrayList<>())
                         .add(new Transaction(slot, writes(name)));
                 keys++;
+                progress.countCopy(slot);
             }
         }
         byDatabase.values().forEach(target::write);

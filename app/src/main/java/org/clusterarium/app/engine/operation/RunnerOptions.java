@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param openSlots maximum number of slots of a step that are open at once, at least 1
  * @param relayed masters whose keys this operation may have copied before it marked their slots, and that have stayed masters since
  * @param accepted the risks from {@link #ACCEPTABLE_RISKS} that the user has seen and accepted
- * @param keepsTarget whether the target's value wins if both ends of a half-moved slot have a key
+ * @param keepsTarget whether the target's value wins if both ends of a half-moved slot, or of an import, have a key
  */
 public record RunnerOptions(
         MoveOptions move, int openSlots, Set<NodeId> relayed, Set<PlanObstacle> accepted, boolean keepsTarget) {

@@ -11,7 +11,10 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.model.migration.UnusableSideException;
+import org.clusterarium.model.topology.InstanceReport;
+import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.ReplicaReport;
 
 /** The connection to the source or target of a migration, for the command line and the window. It stays connected until it is closed. */
 public final class MigrationSide implements AutoCloseable {
@@ -52,15 +55,23 @@ public final class MigrationSide implements AutoCloseable {
             throw new UnusableSideException(
                     settings.name(), "", List.of(), session.sentinels().masterNames());
         }
-        Supplier<Optional<NodeAddress>> currentMaster =
+        Supplier<Optional<Side.SentinelView>> sentinels =
                 () -> master.flatMap(name -> session.watching().refresh().leading(name))
                         .filter(opinion -> opinion.sentinel().answers())
-                        .map(opinion -> session.gateway()
-                                .routes()
-                                .reachable(opinion.master().instance().address()));
+                        .map(opinion -> viewOf(opinion.master(), session.gateway()));
         List<NodeAddress> servers = session.addresses();
         return new Side(
-                settings.name(), settings.ssh().host(), session.gateway(), settings.seeds(), servers, currentMaster);
+                settings.name(), settings.ssh().host(), session.gateway(), settings.seeds(), servers, sentinels);
+    }
+
+    private static Side.SentinelView viewOf(MasterReport master, ServerGateway gateway) {
+        List<NodeAddress> lost = master.replicas().stream()
+                .map(ReplicaReport::instance)
+                .filter(InstanceReport::isLost)
+                .map(replica -> gateway.routes().reachable(replica.address()))
+                .toList();
+        return new Side.SentinelView(
+                gateway.routes().reachable(master.instance().address()), lost);
     }
 
     /** Returns the requested master if the Sentinels know it. If none was requested, returns the master of a seed, or else the only one. */

@@ -46,4 +46,30 @@ class DeathInFailoverTest {
             assertThat(commands.said()).contains("failed during the failover").doesNotContain("[OK]");
         }
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6_2", "REDIS_8_8"})
+    void aMasterThatHangsDoesNotKeepTheOperationOpen(TestServer version, @TempDir Path folder) {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(version, 3, 3)) {
+            cluster.send(3, "CLIENT", "PAUSE", "600000", "WRITE");
+            cluster.send(0, "SET", "{06S}", "acknowledged");
+            CompletableFuture<Void> hang = CompletableFuture.runAsync(
+                    () -> {
+                        Await.until(
+                                "the failover has begun",
+                                () -> cluster.server(3).ask("CLUSTER", "INFO").contains("mfstart_sent"));
+                        cluster.server(0).pause();
+                        cluster.send(3, "CLIENT", "UNPAUSE");
+                    },
+                    Thread::startVirtualThread);
+
+            int exit = commands.execute(
+                    "cluster", "failover", cluster.addresses().get(3).hostAndPort(), "--yes");
+            hang.join();
+
+            assertThat(exit).as(commands.said()).isZero();
+            assertThat(commands.said()).contains("Done, not verified", "has taken over, but the former master");
+        }
+    }
 }

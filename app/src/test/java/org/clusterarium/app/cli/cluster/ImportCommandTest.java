@@ -3,6 +3,8 @@ package org.clusterarium.app.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
@@ -10,8 +12,10 @@ import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,8 +86,6 @@ class ImportCommandTest {
                     .isEqualTo(1);
             assertThat(commands.out())
                     .contains("with another value or expiry, and the servers do not say which value is newer");
-            assertThat(commands.execute("cluster", "resume", seed, "--keep-target"))
-                    .isEqualTo(2);
             assertThat(cluster.send(0, "TTL", "flag")).isEqualTo(new NodeReply.Int(-1));
 
             cluster.send(0, "EXPIRE", "flag", "60");
@@ -95,6 +97,35 @@ class ImportCommandTest {
                     .as(commands.said())
                     .isZero();
             assertThat(source.send("DBSIZE")).isEqualTo(new NodeReply.Int(0));
+        }
+    }
+
+    @Test
+    void keepTargetBringsTheMissingKeysAndLosesNoValue() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0);
+                RedisProcess source = RedisProcess.start()) {
+            String seed = cluster.server(0).address().hostAndPort();
+            cluster.send(0, "SET", "rewritten", "new");
+            source.send("MSET", "rewritten", "old", "lost", "back");
+            assertThat(commands.execute(
+                            "cluster",
+                            "import",
+                            seed,
+                            "--from",
+                            source.address().hostAndPort(),
+                            "--yes"))
+                    .isEqualTo(1);
+            assertThat(commands.out()).contains("--keep-target");
+
+            assertThat(commands.execute("cluster", "resume", seed, "--keep-target"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(commands.out()).contains("1 key brought", "keys that differ (1) keep the value of the cluster");
+            assertThat(cluster.send(0, "GET", "rewritten").text()).contains("new");
+            assertThat(cluster.send(0, "GET", "lost").text()).contains("back");
+            assertThat(source.send("GET", "rewritten").text()).contains("old");
         }
     }
 
@@ -154,5 +185,68 @@ class ImportCommandTest {
                     .isNotZero();
             assertThat(commands.said()).contains("REDISCLI_AUTH").doesNotContain("s3cr3t");
         }
+    }
+
+    @Test
+    void aSentinelOrAReplicaIsRefusedAsSource() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0);
+                TestDeployment watched =
+                        TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1)) {
+            for (RedisProcess source :
+                    List.of(watched.server(1), watched.sentinels().getFirst())) {
+                assertThat(importKeys(commands, cluster, source, "--copy")).isOne();
+                assertThat(commands.err()).contains("Name the master").doesNotContain("password");
+            }
+        }
+    }
+
+    @Test
+    void aNodeOfAnotherClusterGivesItsKeys() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0);
+                TestDeployment other = TestDeployment.cluster(1, 0)) {
+            List.of("a", "b", "c").forEach(key -> other.send(0, "SET", key, "value"));
+
+            assertThat(importKeys(commands, cluster, other.server(0), "--replace"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(commands.out()).contains("[OK]");
+            assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Int(3));
+        }
+    }
+
+    @Test
+    void keysThatClientsWriteToTheSourceMeanwhileAreReported() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0);
+                RedisProcess source = RedisProcess.start()) {
+            source.send("EVAL", "for i = 1, 200 do redis.call('SET', 'key' .. i, i) end", "0");
+            CompletableFuture<Void> client = CompletableFuture.runAsync(
+                    () -> {
+                        Await.until(
+                                "a key has moved",
+                                () -> !cluster.server(0).ask("RANDOMKEY").isEmpty());
+                        source.send("SET", cluster.server(0).ask("RANDOMKEY"), "written again");
+                    },
+                    Thread::startVirtualThread);
+
+            importKeys(commands, cluster, source, "--throttle=100");
+            client.join();
+
+            assertThat(commands.out()).contains("Done, not verified", "has keys again (1)");
+        }
+    }
+
+    private static int importKeys(Commands commands, TestDeployment cluster, RedisProcess source, String option) {
+        return commands.execute(
+                "cluster",
+                "import",
+                cluster.server(0).address().hostAndPort(),
+                "--from",
+                source.address().hostAndPort(),
+                "--yes",
+                option);
     }
 }

@@ -18,6 +18,8 @@ import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -130,6 +132,26 @@ class MigrateJobTest {
             running.switchOver();
 
             assertThat(running.notes()).contains(Notice.Kind.SERVERS_MISSED);
+        }
+    }
+
+    @Test
+    void aSwitchNamesAServerThatOnlyTheSentinelsList() throws Exception {
+        try (MigrationServers source = MigrationServers.withSentinel(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
+            NodeAddress replica = source.all().getLast();
+            source.server(replica).kill();
+            Await.until(
+                    "the Sentinel has lost it",
+                    () -> MigrationServers.words(
+                                    source.at(source.seed(), "SENTINEL", "REPLICAS", TestDeployment.MASTER_NAME))
+                            .contains("s_down"));
+
+            done(source, target, "--yes --switch");
+
+            assertThat(commands.said())
+                    .contains("did not reach these servers: " + replica.hostAndPort() + ".")
+                    .doesNotContain("[OK]");
         }
     }
 

@@ -323,4 +323,28 @@ class MigrationRunTest {
             assertThat(source.ask("WAIT", 1, 1_200)).isEqualTo(new NodeReply.Int(0));
         }
     }
+
+    @Test
+    void aRepeatedCopyCountsEachKeyOnce() throws Exception {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
+            source.run("MSET a 1 b 2 c 3");
+            try (Running running = new Running(folder, source, target)) {
+                running.awaitFollowing();
+
+                // a stream cannot replay this command, so each one causes a new copy
+                source.run("SWAPDB 5 6");
+                running.await(
+                        "the second copy",
+                        () -> source.info(source.seed(), "sync_full").equals("2"));
+                source.run("SET after 4");
+                running.await(
+                        "the last write",
+                        () -> target.ask("GET", "after").text().isPresent());
+                running.awaitFollowing();
+
+                assertThat(running.status().copiedKeys()).isBetween(3L, 4L);
+            }
+        }
+    }
 }

@@ -115,7 +115,8 @@ final class MigrationServers implements AutoCloseable {
                 gateway,
                 List.of(seed()),
                 all(),
-                () -> named(command -> gateway.forPolling().ask(seed(), command)));
+                () -> named(command -> gateway.forPolling().ask(seed(), command))
+                        .map(master -> new Side.SentinelView(master, List.of())));
     }
 
     private Optional<NodeAddress> named(Function<NodeCommand, NodeReply> ask) {

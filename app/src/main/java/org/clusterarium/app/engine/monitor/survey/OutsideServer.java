@@ -36,17 +36,22 @@ public final class OutsideServer {
      * Returns the number of keys in each database; empty databases are left out.
      *
      * @param watcher a gateway that takes reachable addresses
-     * @throws RefusedException if the server does not answer, or refuses INFO
+     * @throws RefusedException if the server does not answer, refuses INFO, or cannot run MIGRATE in its role
      */
     public static SortedMap<Integer, Long> databases(ClusterGateway watcher, NodeAddress server) {
         NodeReply reply = watcher.ask(server, NodeCommand.of("INFO"));
-        return reply.text()
-                .map(info -> InfoReply.parse(info).keysByDatabase())
+        InfoReply info = reply.text()
+                .map(InfoReply::parse)
                 .orElseThrow(() -> new RefusedException(
                         reply instanceof NodeReply.Unreachable
                                 ? PlanObstacle.GIVES_NO_ANSWER
                                 : PlanObstacle.TELLS_NOTHING,
                         server.hostAndPort(),
                         reply.complaint()));
+        if (info.number("sentinel_masters").isPresent()
+                || info.number("slave_read_only").orElse(0) == 1) {
+            throw new RefusedException(PlanObstacle.SOURCE_NO_MASTER, server.hostAndPort());
+        }
+        return info.keysByDatabase();
     }
 }

@@ -46,10 +46,15 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
 
     @Override
     public void run(StepIo io) {
-        NodeInfo replica = awaitSync(io);
+        Optional<NodeInfo> replica = awaitSync(io);
+        if (replica.isEmpty()) {
+            io.progress()
+                    .doubt(Verification.unverified(PlanObstacle.FORMER_MASTER_DOWN, step.master(), step.replica()));
+            return;
+        }
         blocker().lift(io);
         if (context.plan().kind() == PlanKind.MAINTENANCE
-                && !Collections.disjoint(replica.obstacles(), DISK_FAILURES)) {
+                && !Collections.disjoint(replica.get().obstacles(), DISK_FAILURES)) {
             awaitDisk(io);
         }
     }
@@ -78,8 +83,12 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
         return new FailoverBlocker(context, step.replica());
     }
 
-    /** The replica has caught up when it has what the master had when the link was first seen up. Returns its last answer. */
-    private NodeInfo awaitSync(StepIo io) {
+    /**
+     * The replica has caught up when it has what the master had when the link was first seen up.
+     *
+     * @return its last answer; empty if it is the former master of a failover, and has failed
+     */
+    private Optional<NodeInfo> awaitSync(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
         Deadline attempt = io.deadline(SYNC_ATTEMPT);
         // the master's offset when the link was first seen up; negative until then
@@ -88,12 +97,15 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
             List<NodeReply> replies = io.askWithTimeout(List.of(info(step.replica()), info(step.master())));
             Optional<NodeInfo> replica = replies.get(0).text().map(NodeInfo::parse);
             Optional<NodeInfo> master = replies.get(1).text().map(NodeInfo::parse);
+            if (!replies.get(0).answered() && master.isPresent() && hasFormerMasterFailed(io)) {
+                return Optional.empty();
+            }
             boolean isLinked = master.isPresent()
                     && replica.filter(info -> !info.master() && info.masterLinkUp())
                             .isPresent();
             if (isLinked && hasMigrated(io, master.orElseThrow())) {
                 acceptMigration(io);
-                return replica.orElseThrow();
+                return replica;
             }
             if (context.isCluster()
                     && !replies.get(1).answered()
@@ -112,11 +124,18 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                 }
                 deadline.retry(whyWaiting(what, replies));
             } else if (followsThisMaster(io, replica.orElseThrow(), master.orElseThrow())) {
-                return replica.orElseThrow();
+                return replica;
             } else {
                 deadline.retry(Reason.of(PlanObstacle.FOLLOWS_NOT, step.replica()));
             }
         }
+    }
+
+    /** A failover is complete without its former master, which may stay down for long. */
+    private boolean hasFormerMasterFailed(StepIo io) {
+        return context.isCluster()
+                && context.plan().kind() == PlanKind.FAILOVER
+                && HangWatch.hasFailed(step.replica(), io.view(step.master()));
     }
 
     /** Whether the cluster has moved the replica to a master that had no replica ({@code cluster.c}, clusterHandleSlaveMigration). */

@@ -53,8 +53,10 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
         Deadline deadline = io.deadline(TIMEOUT);
         Deadline lastAttempt = io.deadline(Duration.ZERO);
         int lateAttempts = 0;
-        for (List<ClusterTopology> views = views(io); !isPromotedInAll(views); views = views(io)) {
-            boolean mayBegin = views.stream().allMatch(view -> isReady(view) && !isPromoted(view));
+        Poll poll;
+        while (!isPromotedInAll((poll = poll(io)).views())) {
+            boolean mayBegin = !(isOrderly() && poll.isMasterLate())
+                    && poll.views().stream().allMatch(view -> isReady(view) && !isPromoted(view));
             if (mayBegin && lastAttempt.isOver() && !deadline.isOver()) {
                 if (lateAttempts == MAX_LATE_ATTEMPTS) {
                     throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
@@ -62,10 +64,10 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                 lastAttempt = io.deadline(ATTEMPT);
                 lateAttempts += attempt(io) ? 0 : 1;
             } else {
-                deadline.retry(whyWaiting(views));
+                deadline.retry(whyWaiting(poll));
             }
         }
-        if (isOrderly()) {
+        if (isOrderly() && !poll.isMasterLate()) {
             endPauseOfOldMaster(io);
         }
     }
@@ -86,7 +88,11 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
     }
 
     /** The cluster can move a replica to another master at any time, above all during the failovers of a maintenance. */
-    private Reason whyWaiting(List<ClusterTopology> views) {
+    private Reason whyWaiting(Poll poll) {
+        if (isOrderly() && poll.isMasterLate()) {
+            return Reason.of(PlanObstacle.GIVES_NO_ANSWER, step.master(), Reason.fromReply(StepIo.LATE_REPLY));
+        }
+        List<ClusterTopology> views = poll.views();
         return !views.isEmpty() && views.stream().noneMatch(view -> isReady(view) || isPromoted(view))
                 ? Reason.of(PlanObstacle.REPLICA_GONE, step.replica(), step.master())
                 : Reason.of(PlanObstacle.NOT_PROMOTED, step.replica());
@@ -107,9 +113,12 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
         if (!reply.isOk()) {
             throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.fromReply(reply));
         }
-        return !isOrderly()
-                || io.waitUntil(VOTE_TIMEOUT, () -> views(io).stream().anyMatch(this::isPromoted))
-                || takeOverInPause(io);
+        return !isOrderly() || io.waitUntil(VOTE_TIMEOUT, () -> isPromotedOrLate(poll(io))) || takeOverInPause(io);
+    }
+
+    /** A master that hangs cannot pause its writes, so only an election can replace it. */
+    private boolean isPromotedOrLate(Poll poll) {
+        return poll.isMasterLate() || poll.views().stream().anyMatch(this::isPromoted);
     }
 
     /**
@@ -137,10 +146,14 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                     && pause.elapsed().toSeconds() <= CATCH_UP.toSeconds();
             if (isInSync
                     && io.ask(step.replica(), failover(FailoverMode.TAKEOVER)).isOk()) {
-                io.waitUntil(pause.remaining(), () -> isPromotedInAll(views(io)));
+                io.waitUntil(pause.remaining(), () -> mayUnpause(poll(io)));
             }
             return isInSync || master.isEmpty();
         }
+    }
+
+    private boolean mayUnpause(Poll poll) {
+        return !poll.isMasterLate() && isPromotedInAll(poll.views());
     }
 
     private boolean hasCaughtUp(StepIo io, long offset) {
@@ -150,28 +163,36 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
     }
 
     /**
-     * The members' views, except those of nodes that were told to forget the replica. They learn of it again in a minute.
-     * Doubts the result of an orderly failover if they show that the master has failed.
+     * What the members say at one moment.
+     *
+     * @param views without those of nodes that were told to forget the replica. They learn of it again in a minute
+     * @param isMasterLate whether the old master hangs. That alone is no failure, because a master before 6.2 pauses all its clients for the failover
      */
-    private List<ClusterTopology> views(StepIo io) {
+    private record Poll(List<ClusterTopology> views, boolean isMasterLate) {}
+
+    /** Asks all members. Doubts the result of an orderly failover if they show that the master has failed. */
+    private Poll poll(StepIo io) {
         List<NodeAddress> members = context.members();
-        List<NodeReply> replies = io.askEach(members, ServerQuery.VIEW);
+        List<NodeReply> replies = io.askWithTimeout(members.stream()
+                .map(member -> new Question(member, ServerQuery.VIEW))
+                .toList());
         List<ClusterTopology> views = ServerQuery.views(replies).stream()
                 .map(NodeView::topology)
                 .filter(view -> view.node(step.replica()).isPresent())
                 .toList();
         int master = members.indexOf(context.addressOf(step.master()));
-        if (isOrderly() && master >= 0 && hasMasterFailed(replies.get(master), views)) {
+        if (master < 0) {
+            return new Poll(views, false);
+        }
+        NodeReply ofMaster = replies.get(master);
+        boolean isLate = ofMaster.equals(StepIo.LATE_REPLY) || MigrateCommand.isTimeout(ofMaster);
+        boolean hasFailed = !ofMaster.answered() && !isLate
+                || views.stream().anyMatch(view -> HangWatch.hasFailed(step.master(), view));
+        if (isOrderly() && hasFailed) {
             // the replica can then win an ordinary election, which does not wait for the last writes
             io.progress().doubt(PlanObstacle.FAILED_IN_HANDOVER, step.master());
         }
-        return views;
-    }
-
-    /** A late reply alone is no failure, because a master before 6.2 pauses all its clients for the failover. */
-    private boolean hasMasterFailed(NodeReply ofMaster, List<ClusterTopology> views) {
-        return !ofMaster.answered() && !MigrateCommand.isTimeout(ofMaster)
-                || views.stream().anyMatch(view -> HangWatch.hasFailed(step.master(), view));
+        return new Poll(views, isLate);
     }
 
     private boolean isOrderly() {

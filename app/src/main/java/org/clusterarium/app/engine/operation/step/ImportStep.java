@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.operation.step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.MergedView;
@@ -30,6 +31,7 @@ final class ImportStep implements Step {
     private static final int SCAN_COUNT = 500;
 
     private static final int MAX_ATTEMPTS = 50;
+    private static final NodeCommand CLUSTER_SECTION = NodeCommand.of("INFO", "cluster");
 
     private final StepContext context;
     private final PlanStep.ImportKeys step;
@@ -39,9 +41,13 @@ final class ImportStep implements Step {
     private List<NodeId> masters = List.of();
     private BatchSize size = BatchSize.FIRST;
     private int attempts;
+    private long keptKeys;
 
     /** Whether the cluster may have had keys before. */
     private boolean mayClash;
+
+    /** A node of another cluster refuses a MIGRATE with keys of several slots. */
+    private boolean batchesBySlot;
 
     ImportStep(StepContext context, PlanStep.ImportKeys step) {
         this.context = context;
@@ -74,20 +80,21 @@ final class ImportStep implements Step {
     }
 
     private boolean isSourceClustered() {
-        return context.gateway()
-                .send(step.source(), NodeCommand.of("INFO", "cluster"))
+        return isClustered(context.gateway()
+                .send(step.source(), CLUSTER_SECTION)
                 .exceptionally(refused -> new NodeReply.Nil())
                 .toCompletableFuture()
-                .join()
-                .text()
-                .flatMap(info -> InfoReply.parse(info).text("cluster_enabled"))
-                .filter("1"::equals)
-                .isPresent();
+                .join());
+    }
+
+    private static boolean isClustered(NodeReply info) {
+        return InfoReply.of(info).text("cluster_enabled").equals(Optional.of("1"));
     }
 
     @Override
     public void run(StepIo io) {
         learnOwners(io);
+        batchesBySlot = isClustered(io.ask(step.source(), CLUSTER_SECTION));
         mayClash = !io.askEach(masters.stream().map(context::addressOf).toList(), StepIo.INFO).stream()
                 .allMatch(ImportStep::hasNoKeys);
         requireNoLoss(io);
@@ -102,6 +109,28 @@ final class ImportStep implements Step {
             }
             requireNoLoss(io);
         } while (!cursor.equals("0"));
+        checkSource(io);
+    }
+
+    /** A scan misses keys that clients write meanwhile. Only after a move does the source show them. */
+    private void checkSource(StepIo io) {
+        if (keptKeys > 0) {
+            io.progress().verifications = Stream.concat(
+                            io.progress().verifications.stream(),
+                            Stream.of(Verification.passed(PlanObstacle.CHECKED_KEPT, keptKeys)))
+                    .toList();
+        }
+        if (step.copy()) {
+            return;
+        }
+        String source = step.source().hostAndPort();
+        NodeReply info = io.ask(step.source(), StepIo.INFO);
+        long left = InfoReply.of(info).keysByDatabase().getOrDefault(step.database(), 0L) - keptKeys;
+        if (!info.isOk()) {
+            io.progress().doubt(Verification.unverified(PlanObstacle.CHECK_UNANSWERED, source, Reason.fromReply(info)));
+        } else if (left > 0) {
+            io.progress().doubt(Verification.unverified(PlanObstacle.SOURCE_HAS_KEYS, source, left));
+        }
     }
 
     /** Throws {@link RefusedException} if a master has evicted keys, or a replica has refused some. */
@@ -153,6 +182,7 @@ final class ImportStep implements Step {
             return migrate(io, keys, replaces);
         }
         KeyClashes clashes = findClashes(io, keys);
+        keptKeys += clashes.kept().size();
         List<byte[]> unsent = migrate(io, clashes.missing(), false);
         if (!step.copy()) {
             // remove identical keys from the source by MIGRATE REPLACE, without counting them as moved
@@ -240,15 +270,16 @@ final class ImportStep implements Step {
     }
 
     private List<Batch> batches(List<byte[]> keys) {
-        Map<NodeId, Batch> open = new TreeMap<>();
+        Map<Integer, Batch> open = new TreeMap<>();
         List<Batch> batches = new ArrayList<>();
         for (byte[] key : keys) {
             NodeId owner = ownerOf(key);
-            Batch batch = open.computeIfAbsent(owner, id -> new Batch(id, new ArrayList<>()));
+            int group = batchesBySlot ? HashSlot.of(key) : masters.indexOf(owner);
+            Batch batch = open.computeIfAbsent(group, any -> new Batch(owner, new ArrayList<>()));
             batch.keys().add(key);
             if (batch.keys().size() >= size.keys()) {
                 batches.add(batch);
-                open.remove(owner);
+                open.remove(group);
             }
         }
         batches.addAll(open.values());

@@ -25,9 +25,10 @@ import org.clusterarium.model.topology.NodeAddress;
  *
  * @param missing keys that the cluster does not have
  * @param same keys that it has with the same value and expiry
+ * @param kept keys that it has with another value or expiry, which the user wants to keep
  * @param trouble the reply of a server that could not be queried; if present, the lists are not valid
  */
-record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> trouble) {
+record KeyClashes(List<byte[]> missing, List<byte[]> same, List<byte[]> kept, Optional<NodeReply> trouble) {
     /** Keys compared per batch. Kept small, because their values are fetched and some are large. */
     private static final int COMPARED_TOGETHER = 50;
 
@@ -39,15 +40,19 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
 
     /** Asks the source and the cluster about the keys of one import. */
     record Finder(StepIo io, PlanStep.ImportKeys step, Function<byte[], NodeAddress> ownerOf) {
-        /** Throws {@link RefusedException} if the cluster has one of the keys with another value or expiry. */
+        /** Throws {@link RefusedException} if the cluster has one of the keys with another value or expiry, unless the user keeps those. */
         KeyClashes among(List<byte[]> keys) {
-            KeyClashes found = new KeyClashes(new ArrayList<>(), new ArrayList<>(), Optional.empty());
+            KeyClashes found =
+                    new KeyClashes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), Optional.empty());
             List<byte[]> keysAtBoth = new ArrayList<>();
             List<List<NodeReply>> exists = askOwners(keys, List.of("EXISTS"));
             for (int i = 0; i < keys.size(); i++) {
                 if (!(exists.get(i).getFirst() instanceof NodeReply.Int number)) {
                     return new KeyClashes(
-                            List.of(), List.of(), Optional.of(exists.get(i).getFirst()));
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            Optional.of(exists.get(i).getFirst()));
                 }
                 (number.value() == 0 ? found.missing() : keysAtBoth).add(keys.get(i));
             }
@@ -55,7 +60,7 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
                 Optional<NodeReply> trouble =
                         compare(keysAtBoth.subList(from, Math.min(keysAtBoth.size(), from + COMPARED_TOGETHER)), found);
                 if (trouble.isPresent()) {
-                    return new KeyClashes(List.of(), List.of(), trouble);
+                    return new KeyClashes(List.of(), List.of(), List.of(), trouble);
                 }
             }
             return found;
@@ -77,6 +82,8 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
                     found.missing().add(keys.get(i));
                 } else if (source.isSameAs(owner)) {
                     found.same().add(keys.get(i));
+                } else if (!source.isGone() && io.context().options().keepsTarget()) {
+                    found.kept().add(keys.get(i));
                 } else if (!source.isGone()) {
                     Reason ages = idleTimes(owner.idleSeconds(), source.idleSeconds());
                     throw new RefusedException(PlanObstacle.KEY_EXISTS, KeyName.of(keys.get(i)), ages);

@@ -52,6 +52,10 @@ public final class StepIo {
 
     private static final long REPLY_TIMEOUT_MILLIS = 2_000;
 
+    /** What {@link #askWithTimeout} returns for a server that hangs. */
+    static final NodeReply LATE_REPLY =
+            new NodeReply.Unreachable("no answer within " + REPLY_TIMEOUT_MILLIS + " ms", TroubleKind.LOST);
+
     /** After this time, a step shows the user what it is waiting for. */
     private static final long AWAITED_AFTER_SECONDS = 3;
 
@@ -184,11 +188,9 @@ public final class StepIo {
 
     /** Sends all commands at once, and waits two seconds at most. A server that hangs counts as unreachable then. */
     List<NodeReply> askWithTimeout(List<Question> questions) {
-        NodeReply late =
-                new NodeReply.Unreachable("no answer within " + REPLY_TIMEOUT_MILLIS + " ms", TroubleKind.LOST);
         return awaitAll(questions.stream()
                 .map(question -> context.time()
-                        .within(REPLY_TIMEOUT_MILLIS, send(question).copy(), late))
+                        .within(REPLY_TIMEOUT_MILLIS, send(question).copy(), LATE_REPLY))
                 .toList());
     }
 

@@ -195,11 +195,17 @@ public final class ReadBack {
     }
 
     private KeySample sampleOfSource(PlanStep.ImportKeys step) {
-        NodeCommand scan = NodeCommand.of("SCAN", "0", "COUNT", Integer.toString(SAMPLED_NAMES));
-        List<byte[]> names = reader.require(step.source(), step.database(), List.of(scan)).getFirst().items().stream()
-                .skip(1)
-                .flatMap(page -> page.texts().stream())
-                .toList();
+        List<byte[]> names = List.of();
+        String cursor = "0";
+        // an interrupted move has emptied the first pages
+        do {
+            NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(SAMPLED_NAMES));
+            List<NodeReply> page = reader.require(step.source(), step.database(), List.of(scan))
+                    .getFirst()
+                    .items();
+            cursor = page.size() == 2 ? page.getFirst().exact() : "0";
+            names = page.size() == 2 ? page.getLast().texts() : names;
+        } while (names.isEmpty() && !cursor.equals("0"));
         return new KeySample(KeySample.describe(reader, step.source(), step.database(), names));
     }
 
