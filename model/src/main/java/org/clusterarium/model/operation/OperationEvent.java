@@ -41,7 +41,7 @@ public sealed interface OperationEvent {
             implements OperationEvent {}
 
     /**
-     * The identity of a master before its slots move.
+     * The identity of a master before its slots move, or of a server before an import.
      *
      * @param runId its {@code run_id}; another one at a later attempt proves a restart
      * @param replicationId its {@code master_replid}; a successor that does not know it may have copied the master after a restart

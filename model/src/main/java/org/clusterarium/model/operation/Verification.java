@@ -47,9 +47,16 @@ public record Verification(Outcome outcome, Reason what) {
         return switch (check.what()) {
             case CHECKED_KEYS -> doubtsKeys() || what.what() == PlanObstacle.CHECK_UNANSWERED;
             case CHECKED_REPLICAS -> isWorthRepeating() || what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
-            case CHECKED_VIEWS -> what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
+            case CHECKED_IMPORT -> what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
+            case CHECKED_VIEWS ->
+                what.what() == PlanObstacle.CHECK_TARGET_RESTARTED || what.what() == PlanObstacle.ROLE_CHANGED;
             case CHECKED_ROLES ->
-                what.what() == PlanObstacle.REPLICA_NOT_MOVED || what.what() == PlanObstacle.REPLICA_GONE;
+                List.of(
+                                PlanObstacle.REPLICA_NOT_MOVED,
+                                PlanObstacle.REPLICA_GONE,
+                                PlanObstacle.ROLE_CHANGED,
+                                PlanObstacle.FORMER_MASTER_DOWN)
+                        .contains(what.what());
             default -> false;
         };
     }

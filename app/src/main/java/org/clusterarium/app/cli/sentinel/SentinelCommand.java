@@ -229,8 +229,8 @@ public abstract class SentinelCommand extends OperationCommand {
         @Override
         protected Session open(ConnectionRequest request) throws IOException {
             Session session = super.open(request);
-            // Sentinels that monitor no master know no server, so connect to the new master directly
-            Session atMaster = session.views().isEmpty() ? session.at(server()) : session;
+            // the preview needs the facts of the new master, which the Sentinels do not list yet
+            Session atMaster = session.at(server());
             if (atMaster.views().isEmpty()) {
                 throw new RefusedException(
                         PlanObstacle.GIVES_NO_ANSWER,
@@ -249,13 +249,20 @@ public abstract class SentinelCommand extends OperationCommand {
                     Integer.parseInt(rest().get(2)));
         }
 
-        /** Checks that the server answers and is not a replica, because Sentinels would accept any address. */
-        private static NodeAddress livingMaster(Session session, NodeAddress server) {
-            NodeReply role = session.ask(server, "INFO", "replication");
+        /** Checks that the server answers and is neither a replica nor a cluster node, because Sentinels would accept any address. */
+        private NodeAddress livingMaster(Session session, NodeAddress server) {
+            NodeReply role = session.ask(server, "INFO");
             if (role instanceof NodeReply.Unreachable silent) {
                 throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, server.hostAndPort(), silent.reason());
             }
+            if (role instanceof NodeReply.Error refusal) {
+                console.warn(server.hostAndPort() + " answers: " + refusal.complaint()
+                        + " If it has a password, each Sentinel needs it as auth-pass.");
+            }
             InfoReply info = InfoReply.of(role);
+            if (info.number("cluster_enabled").orElse(0) == 1) {
+                throw usageError(server.hostAndPort() + " is a cluster node. A cluster fails over without Sentinels.");
+            }
             info.text("master_host").ifPresent(host -> {
                 String master = host + ":" + info.text("master_port").orElse("");
                 throw new RefusedException(PlanObstacle.IS_A_REPLICA, server.hostAndPort(), master);

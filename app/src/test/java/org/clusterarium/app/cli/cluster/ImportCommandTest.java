@@ -239,6 +239,29 @@ class ImportCommandTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEndThatRestartsEmptyBeforeTheResumeIsNamed(boolean isSource) {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0);
+                RedisProcess source = RedisProcess.start()) {
+            cluster.send(0, "SET", "clash", "new");
+            source.send("MSET", "clash", "old", "other", "value");
+            assertThat(importKeys(commands, cluster, source, "--throttle=1000")).isOne();
+            RedisProcess restarted = isSource ? source : cluster.server(0);
+            restarted.kill();
+            restarted.startAgain();
+            Await.until(
+                    "the cluster serves",
+                    () -> cluster.server(0).ask("CLUSTER", "INFO").contains("cluster_state:ok"));
+
+            commands.execute("cluster", "resume", cluster.server(0).address().hostAndPort());
+
+            assertThat(commands.out())
+                    .contains("Not verified: " + restarted.address().hostAndPort() + " has restarted");
+        }
+    }
+
     private static int importKeys(Commands commands, TestDeployment cluster, RedisProcess source, String option) {
         return commands.execute(
                 "cluster",

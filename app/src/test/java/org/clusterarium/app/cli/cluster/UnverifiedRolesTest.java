@@ -138,6 +138,43 @@ class UnverifiedRolesTest {
     }
 
     @Test
+    void aMaintenanceNamesServersWhoseRolesHaveChangedSinceTheirTurn() {
+        TestDeployment cluster = keep(TestDeployment.cluster(2, 2));
+        Operator operator = new Operator(commands::err, question -> {
+            if (question.startsWith("4 of 4")) {
+                RedisProcess former = cluster.server(question.contains(name(cluster.server(0))) ? 1 : 0);
+                former.ask("CLUSTER", "FAILOVER", "TAKEOVER");
+            }
+            return "yes";
+        });
+
+        commands.execute(operator, "cluster", "maintenance", name(cluster.server(0)), "--node-by-node", "--yes");
+
+        assertThat(commands.said())
+                .contains("Done, not verified", "has changed its role")
+                .doesNotContain("report the planned roles");
+    }
+
+    @Test
+    void aSentinelIsNotToldToWatchAClusterNodeAndThePreviewNamesAMissingPassword() {
+        TestDeployment pair =
+                keep(TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1));
+        String sentinel = name(pair.sentinels().getFirst());
+        RedisProcess node = keep(RedisProcess.start("--cluster-enabled", "yes"));
+        RedisProcess locked = keep(RedisProcess.start());
+        locked.send("CONFIG", "SET", "requirepass", "sesame");
+
+        assertThat(commands.execute("sentinel", "monitor", sentinel, "other", name(node), "1", "--yes"))
+                .isNotZero();
+        assertThat(commands.err()).contains("is a cluster node");
+
+        assertThat(commands.execute("sentinel", "monitor", sentinel, "other", name(locked), "1", "--yes"))
+                .as(commands.said())
+                .isZero();
+        assertThat(commands.said()).contains("auth-pass");
+    }
+
+    @Test
     void aHangingReplicaIsNamedAsNotMoved() {
         TestDeployment servers = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
         servers.server(2).pause();

@@ -16,6 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.step.CompareRolesStep;
 import org.clusterarium.app.engine.operation.step.FindRestartsStep;
 import org.clusterarium.app.engine.operation.step.ReopenSlotsStep;
 import org.clusterarium.app.engine.operation.step.RunningStep;
@@ -36,6 +37,7 @@ import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.operation.RolePin;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -135,7 +137,9 @@ public final class OperationRunner {
             applyPendingStop();
             startReady();
             if (running.isEmpty() && !context.endsOfMoves().isEmpty()) {
-                findRestarts();
+                check(new FindRestartsStep());
+            } else if (state.phase() == OperationPhase.DONE && context.plan().kind() == PlanKind.MAINTENANCE) {
+                check(new CompareRolesStep());
             }
             // report after starting steps: one that waits for the user sends nothing, so no reply would trigger a
             // report later
@@ -186,8 +190,9 @@ public final class OperationRunner {
         return run();
     }
 
-    private void findRestarts() throws IOException {
-        runUnplanned(new FindRestartsStep())
+    /** Runs a check that belongs to no single step, and journals its doubts. */
+    private void check(Step check) throws IOException {
+        runUnplanned(check)
                 .progress()
                 .verifications()
                 .forEach(doubt -> journalAndApply(new OperationEvent.Verified(0, doubt)));

@@ -98,6 +98,7 @@ final class ImportStep implements Step {
         mayClash = !io.askEach(masters.stream().map(context::addressOf).toList(), StepIo.INFO).stream()
                 .allMatch(ImportStep::hasNoKeys);
         requireNoLoss(io);
+        ImportRestarts restarts = new ImportRestarts(io, step);
         String cursor = "0";
         do {
             io.checkStop();
@@ -109,11 +110,14 @@ final class ImportStep implements Step {
             }
             requireNoLoss(io);
         } while (!cursor.equals("0"));
-        checkSource(io);
+        NodeReply source = io.ask(step.source(), StepIo.INFO);
+        learnOwners(io);
+        restarts.doubt(masters, InfoReply.of(source));
+        checkSource(io, source);
     }
 
     /** A scan misses keys that clients write meanwhile. Only after a move does the source show them. */
-    private void checkSource(StepIo io) {
+    private void checkSource(StepIo io, NodeReply info) {
         if (keptKeys > 0) {
             io.progress().verifications = Stream.concat(
                             io.progress().verifications.stream(),
@@ -124,7 +128,6 @@ final class ImportStep implements Step {
             return;
         }
         String source = step.source().hostAndPort();
-        NodeReply info = io.ask(step.source(), StepIo.INFO);
         long left = InfoReply.of(info).keysByDatabase().getOrDefault(step.database(), 0L) - keptKeys;
         if (!info.isOk()) {
             io.progress().doubt(Verification.unverified(PlanObstacle.CHECK_UNANSWERED, source, Reason.fromReply(info)));
@@ -255,7 +258,7 @@ final class ImportStep implements Step {
         // check for existing keys from now on: clients write to the cluster, or some of the keys have arrived
         mayClash = true;
         size = outcome == Outcome.TIMED_OUT ? size.afterTimeout() : size;
-        retry(io, Reason.fromReply(trouble));
+        retry(io, Reason.of(PlanObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble)));
         if (outcome != Outcome.KEY_EXISTS) {
             learnOwners(io);
         }

@@ -99,13 +99,24 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, List<byte[]> kept, Op
             Map<NodeAddress, CompletableFuture<List<NodeReply>>> asked = new LinkedHashMap<>();
             byOwner.forEach((owner, own) -> asked.put(owner, io.sendIn(step.into(), owner, commands(own, questions))));
             Map<NodeAddress, Iterator<NodeReply>> replies = new HashMap<>();
-            asked.forEach((owner, stage) -> replies.put(owner, io.await(stage).iterator()));
+            asked.forEach((owner, stage) -> replies.put(
+                    owner,
+                    io.await(stage).stream()
+                            .map(reply -> withName(owner, reply))
+                            .iterator()));
             return keys.stream()
                     .map(key -> Objects.requireNonNull(replies.get(ownerOf.apply(key))))
                     .map(ofOwner ->
                             questions.stream().map(question -> ofOwner.next()).toList())
                     .toList();
         }
+    }
+
+    /** The error of a connection does not say which master is meant. */
+    private static NodeReply withName(NodeAddress owner, NodeReply reply) {
+        return reply instanceof NodeReply.Unreachable(var reason, var kind)
+                ? new NodeReply.Unreachable(owner.hostAndPort() + ": " + reason, kind)
+                : reply;
     }
 
     private static List<NodeCommand> commands(List<byte[]> keys, List<String> questions) {

@@ -283,6 +283,11 @@ public final class StepContext {
         return state.map(known -> known.operation().before()).orElse(now);
     }
 
+    /** The {@code run_id} that an earlier step or attempt has written into the journal. */
+    Optional<String> notedRunId(NodeId server) {
+        return state.flatMap(known -> known.identityOf(server)).map(OperationEvent.Identified::runId);
+    }
+
     /** The folder in which a backup has begun, or else that for a new one. */
     Path backupFolder() {
         return state.flatMap(OperationState::backupFolder).map(Path::of).orElse(servers.backups());
