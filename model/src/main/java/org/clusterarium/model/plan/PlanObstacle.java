@@ -36,8 +36,7 @@ public enum PlanObstacle {
     NOT_A_MASTER("Not a master: {0}"),
     FOLLOWS_A_REPLICA("{0} follows {1}, which is itself a replica. Let it follow the master first (cluster replicate)"),
     NO_HEIR("No replica of {0} can take over. It must be reachable, connected to its master, and allowed to take over"),
-    NOT_FAILED_YET(
-            "{0} does not answer, but the cluster has not marked it as failed yet. Wait for cluster-node-timeout"),
+    NOT_FAILED_YET("{0} does not answer, but is not marked as failed yet. Wait for cluster-node-timeout"),
     NOT_ITS_REPLICA("Not a replica of {0}: {1}"),
     LINK_DOWN(
             "The replica is not connected to its master, so they cannot agree on a failover: {0}. If the master has lost its keys, stop it before a sync deletes the copy. Otherwise wait for the sync"),
@@ -129,7 +128,7 @@ public enum PlanObstacle {
             "{0} is a cluster node and cannot follow a master outside its cluster. Start it without cluster-enabled"),
     HAS_COMPANY("{0} is a replica, or has replicas. Only a separate server can become a replica here"),
     KNOWS_OTHERS(
-            "{0} already belongs to a cluster. If that is another one, remove it there first. If it no longer exists, send CLUSTER RESET to {0}"),
+            "{0} already belongs to a cluster. If that is another one, remove it there first. If it is this one, run cluster fix with both addresses. If it no longer exists, send CLUSTER RESET to {0}"),
     SEVERAL_CLUSTERS("These nodes belong to different clusters: {0}. Name nodes of one cluster only"),
     HAS_SLOTS("{0} is not empty, because it owns slots. CLUSTER RESET removes them"),
     NOT_EMPTY("{0} is not empty (keys: {1}). Only an empty server can join. FLUSHALL there would delete its keys"),
@@ -172,8 +171,7 @@ public enum PlanObstacle {
     NOT_ALL_ANSWER("Nothing was changed, because every node must answer for this. No usable answer came from: {0}"),
     ONLY_OBSERVES("This connection is read-only. Switch it to operate mode first"),
     OTHER_PROCESS("{1} is running an operation on this cluster ({0}). Wait until it ends"),
-    LEFT_UNFINISHED(
-            "An earlier operation on this cluster is unfinished ({0}). Resume it, roll it back or leave it first"),
+    LEFT_UNFINISHED("An earlier operation on this cluster is unfinished ({0}). Resume it, roll it back or leave it"),
     NOT_LEFT("This cluster has no such unfinished operation: {0}"),
     ANOTHER_NODE("Another node answers at {0} now. Make a new plan"),
     NO_LOGIN("The servers do not accept the login. Check the user and the password"),
@@ -360,6 +358,7 @@ public enum PlanObstacle {
     CHECK_TARGET_RESTARTED("{0} has restarted or was replaced in this time, so some of its keys may be lost"),
     CHECK_UNANSWERED("{0} did not answer the check: {1}"),
     CHECK_REPLICA_BEHIND("replica {0} was behind at the check, so it is not known whether it has the moved keys"),
+    FEWER_AFTER_WORK("{0} has only {2} of the {1} keys that it had before its restart. The others may be lost"),
     CHECK_FEWER_KEYS("{0} keys were expected, and {1} were found. Some may be lost, expired, or deleted by clients"),
     CHECK_NAMES_MISSING(
             "{0} of {1} keys that were looked up by name are missing, such as {2}. They are lost, unless clients deleted them"),

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.base.FixHints;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
+import org.clusterarium.app.engine.operation.backup.BackupFiles;
 import org.clusterarium.app.engine.operation.run.OperationListener;
 import org.clusterarium.app.engine.operation.run.OperationRun;
 import org.clusterarium.app.engine.session.Environment;
@@ -121,6 +122,9 @@ final class OperationReport implements OperationListener {
     static OperationState cancelIfNothingChanged(OperationRun run, OperationState end) throws IOException {
         if (end.phase() == OperationPhase.FAILED && end.hasChangedNothing()) {
             run.cancel();
+            if (end.backupFolder().isPresent()) {
+                new BackupFiles(Path.of(end.backupFolder().get())).discardStaged();
+            }
         }
         return end;
     }
@@ -360,6 +364,11 @@ final class OperationReport implements OperationListener {
                 reason.text().contains("containing keys")
                         ? Optional.of(
                                 "This node owns no slots, so no client can read its keys. After a restart from a file they are old copies. Look at them with SCAN. If you do not need them, run FLUSHALL on this node only, and resume.")
+                        : advice(Remedy.of(reason));
+            case SOURCE_WITHHOLDS ->
+                reason.text().contains("READONLY")
+                        ? Optional.of(
+                                "The source is a replica now. End this import with --leave, and import from its master.")
                         : advice(Remedy.of(reason));
             case KEYS_ONLY_THERE -> Optional.of("If you do not need them: cluster add-node --replica --discard-keys.");
             case RESTARTED_SINCE ->

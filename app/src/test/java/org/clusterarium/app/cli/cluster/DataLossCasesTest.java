@@ -63,6 +63,26 @@ class DataLossCasesTest {
     @Tag("slow")
     @ValueSource(booleans = {false, true})
     void aBackupFailsIfASlotMovedMeanwhile(boolean comesBack) {
+        failABackupByAMove(comesBack);
+
+        assertThat(folder.resolve("backup/nodes.json"))
+                .as("it cannot be restored")
+                .doesNotExist();
+    }
+
+    @Test
+    @Tag("slow")
+    void aFailedBackupLeavesNoFilesBesideTheEarlierOne() {
+        assertThat(backUp()).as(commands.said()).isZero();
+        String[] earlier = folder.resolve("backup").toFile().list();
+        Await.until("the copy has ended", () -> ask(1, "INFO").contains("connected_slaves:0"));
+
+        failABackupByAMove(false);
+
+        assertThat(folder.resolve("backup").toFile().list()).containsExactlyInAnyOrder(earlier);
+    }
+
+    private void failABackupByAMove(boolean comesBack) {
         // a server makes one snapshot at a time, so the backup waits behind this slow one
         ask(1, "SET", KEY_OF_SECOND_MASTER, "1");
         ask(1, "CONFIG", "SET", "rdb-key-save-delay", "600000000");
@@ -82,9 +102,6 @@ class DataLossCasesTest {
 
         assertThat(backup.join()).as(commands.said()).isEqualTo(1);
         assertThat(commands.said()).contains("slots moved while the backup was made");
-        assertThat(folder.resolve("backup/nodes.json"))
-                .as("it cannot be restored")
-                .doesNotExist();
     }
 
     private void move(int source, int target) {

@@ -156,6 +156,27 @@ class UnverifiedRolesTest {
     }
 
     @Test
+    void aMaintenanceNamesAServerWhoseShardHasLostItsKeys() {
+        TestDeployment cluster = keep(TestDeployment.cluster(1, 1));
+        cluster.send(0, "MSET", "{a}1", "value", "{a}2", "value");
+        Await.until(
+                "the replica has the keys",
+                () -> cluster.server(1).ask("INFO", "keyspace").contains("keys=2"));
+        Operator operator = new Operator(commands::err, question -> {
+            if (question.startsWith("1 of 2")) {
+                cluster.send(0, "FLUSHALL");
+            }
+            return "yes";
+        });
+
+        commands.execute(operator, "cluster", "maintenance", name(cluster.server(0)), "--node-by-node", "--yes");
+
+        assertThat(commands.said())
+                .contains(name(cluster.server(1)) + " has only 0 of the 2 keys")
+                .doesNotContain("[OK]");
+    }
+
+    @Test
     void aSentinelIsNotToldToWatchAClusterNodeAndThePreviewNamesAMissingPassword() {
         TestDeployment pair =
                 keep(TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1));

@@ -96,7 +96,7 @@ public final class BackupFiles {
         });
     }
 
-    /** Deletes the data that a failed backup has left beside an earlier one. Call it before the first shard is saved. */
+    /** Deletes the data that a failed backup has left beside an earlier one. Call it only while no backup can go on with them. */
     public void discardStaged() throws IOException {
         for (Path file : files("redis-node-*.rdb" + STAGED + "{,.part}")) {
             BusyFiles.delete(file);

@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
-import org.clusterarium.app.engine.operation.step.CompareRolesStep;
+import org.clusterarium.app.engine.operation.step.CheckMaintenanceStep;
 import org.clusterarium.app.engine.operation.step.FindRestartsStep;
 import org.clusterarium.app.engine.operation.step.ReopenSlotsStep;
 import org.clusterarium.app.engine.operation.step.RunningStep;
@@ -139,7 +139,7 @@ public final class OperationRunner {
             if (running.isEmpty() && !context.endsOfMoves().isEmpty()) {
                 check(new FindRestartsStep());
             } else if (state.phase() == OperationPhase.DONE && context.plan().kind() == PlanKind.MAINTENANCE) {
-                check(new CompareRolesStep());
+                check(new CheckMaintenanceStep());
             }
             // report after starting steps: one that waits for the user sends nothing, so no reply would trigger a
             // report later
