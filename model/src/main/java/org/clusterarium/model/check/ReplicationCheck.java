@@ -14,8 +14,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
-import org.clusterarium.model.parse.KnownDefect;
-import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.topology.Capability;
@@ -24,7 +22,6 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.jspecify.annotations.Nullable;
 
 /** Replicas that are cut off, behind, lack writes, or could not serve clients as masters. */
 public final class ReplicationCheck {
@@ -74,8 +71,8 @@ public final class ReplicationCheck {
                 findings.add(new ReplicationFinding.ReplicaLags(
                         replica.id(), master, masterState.replicationOffset() - own.replicationOffset()));
             }
-            long refused = own.info().map(NodeInfo::refusedWrites).orElse(0L);
-            if (refused > 0 && !isMiscountedByDefect(own, masterState)) {
+            long refused = own.refusedWritesOf(masterOrUnknown);
+            if (refused > 0) {
                 findings.add(new ReplicationFinding.ReplicaRefusesWrites(replica.id(), master, refused));
             } else if (own.lacksKeysOf(masterOrUnknown)) {
                 findings.add(new ReplicationFinding.ReplicaLacksKeys(
@@ -220,15 +217,6 @@ public final class ReplicationCheck {
         return merged.node(master)
                 .filter(one -> one.has(NodeFlag.FAIL) || one.has(NodeFlag.PFAIL))
                 .isPresent();
-    }
-
-    /** Whether the error count comes from a known server defect. A replica understands all commands of a master with the same version. */
-    private static boolean isMiscountedByDefect(ServerState own, @Nullable ServerState masters) {
-        return masters != null
-                && masters.version().equals(own.version())
-                && ReportedVersion.named(own.version())
-                        .filter(KnownDefect.OWN_FILE_COUNTED::affects)
-                        .isPresent();
     }
 
     /** Replicas that could take over, but would then refuse clients. Servers replicate neither their settings nor their users. */

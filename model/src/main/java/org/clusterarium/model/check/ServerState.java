@@ -15,9 +15,11 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
+import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.NodeInfo.SyncStatistics;
 import org.clusterarium.model.parse.Platform;
+import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -343,6 +345,16 @@ public record ServerState(
     private boolean hasKeyCount() {
         return !equals(UNKNOWN)
                 && Collections.disjoint(obstacles(), Set.of(WriteObstacle.UNTOLD, WriteObstacle.LOADING));
+    }
+
+    /** How many commands of its master this replica has answered with an error; 0 if a known defect explains the count. */
+    public long refusedWritesOf(ServerState master) {
+        // a replica understands all commands of a master with the same version
+        boolean isMiscounted = master.version().equals(version())
+                && ReportedVersion.named(version())
+                        .filter(KnownDefect.OWN_FILE_COUNTED::affects)
+                        .isPresent();
+        return isMiscounted ? 0 : info().map(NodeInfo::refusedWrites).orElse(0L);
     }
 
     /** Whether this replica is cut off from a master that has restarted or taken over since, and has fewer than half as many keys. */

@@ -7,7 +7,9 @@ import java.util.Map;
  * real servers.
  */
 public enum MemoryModel {
-    /** Redis 7.0, and older ones. */
+    /** Redis 6.0, and older ones. */
+    REDIS_6,
+    /** From 6.2 on, a stream reserves room for further entries. */
     REDIS_7,
     /** From 7.2 on, short lists are a single listpack without a quicklist around it. */
     REDIS_8,
@@ -47,7 +49,7 @@ public enum MemoryModel {
 
     private static final int STREAM_NODE_VALKEY = 40;
     private static final int STREAM = 160;
-    /** Bytes that the server preallocates for future stream entries. */
+    /** Bytes that the server preallocates for future stream entries. A file does not tell if it has: findings/memory-usage-hides-most-of-a-small-stream.sh. */
     private static final int STREAM_ROOM = 4096;
 
     private static final int BUCKET = 64;
@@ -60,6 +62,9 @@ public enum MemoryModel {
             return version(aux.get("valkey-ver")) < 900 ? VALKEY_8 : VALKEY_9;
         }
         int version = version(aux.getOrDefault("redis-ver", ""));
+        if (version > 0 && version < 602) {
+            return REDIS_6;
+        }
         return version < 702 ? REDIS_7 : version < 802 ? REDIS_8 : REDIS_8_6;
     }
 
@@ -91,7 +96,7 @@ public enum MemoryModel {
     }
 
     private boolean isOld() {
-        return this == REDIS_7 || this == REDIS_8;
+        return compareTo(REDIS_8) <= 0;
     }
 
     private boolean isValkey() {
@@ -101,7 +106,7 @@ public enum MemoryModel {
     /** The key without its value. */
     private long key(int name, boolean expires) {
         return switch (this) {
-            case REDIS_7, REDIS_8 -> ENTRY + OBJECT + Allocation.of(Allocation.text(name));
+            case REDIS_6, REDIS_7, REDIS_8 -> ENTRY + OBJECT + Allocation.of(Allocation.text(name));
             case VALKEY_8 -> OBJECT;
             default -> Allocation.of(objectWithName(name, expires));
         };
@@ -120,7 +125,7 @@ public enum MemoryModel {
         long text = Allocation.value(value.length);
         long joint = objectWithName(name, expires) + text;
         return switch (this) {
-            case REDIS_7, REDIS_8 ->
+            case REDIS_6, REDIS_7, REDIS_8 ->
                 value.length <= MAX_EMBEDDED ? key - OBJECT + Allocation.of(OBJECT + text) : key + Allocation.of(text);
             case REDIS_8_6 -> value.length <= MAX_EMBEDDED ? Allocation.of(joint) : key + Allocation.of(text);
             case VALKEY_8 -> joint <= MAX_EMBEDDED_8 ? Allocation.of(joint) : key + Allocation.of(text);
@@ -134,7 +139,7 @@ public enum MemoryModel {
     }
 
     private long list(ValueSize value) {
-        boolean isPlain = value.packs == 1 && this != REDIS_7;
+        boolean isPlain = value.packs == 1 && compareTo(REDIS_7) > 0;
         return packed(value) + (isPlain ? 0 : LIST + LIST_NODE * value.packs) + text(value);
     }
 
@@ -179,7 +184,7 @@ public enum MemoryModel {
             return STREAM + value.packBytes + STREAM_NODE_VALKEY * (1 + value.packs) + PENDING_8_6 * value.pending;
         }
         long node = isOld() ? STREAM_NODE : STREAM_NODE_VALKEY;
-        long room = value.packs == 0 ? 0 : Math.max(0, STREAM_ROOM - value.lastPack);
+        long room = value.packs == 0 || this == REDIS_6 ? 0 : Math.max(0, STREAM_ROOM - value.lastPack);
         return STREAM
                 + value.packMemory
                 + room

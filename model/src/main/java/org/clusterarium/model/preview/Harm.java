@@ -29,6 +29,7 @@ public enum Harm {
             case Risk.SuccessorCannotSave(var replica)
             when hasUsableMaster(replica, before) -> Optional.of(STOP_WRITES);
             case Risk.KeysMissing _, Risk.NewerWritesDropped _, Risk.EarlierSuccessor _ -> Optional.of(LOSE_WRITES);
+            case Risk.WritesRefused refused when hasUsableMaster(refused.replica(), before) -> Optional.of(LOSE_WRITES);
             // an old master has keys as a rule, but more than the new one suggests that the user has mixed them up
             case Risk.KeysDropped drop when drop.keys() > drop.mastersKeys() -> Optional.of(LOSE_WRITES);
             // an undo cannot tell whether there are such writes

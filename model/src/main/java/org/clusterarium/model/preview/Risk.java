@@ -310,6 +310,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record KeysMissing(NodeId replica, NodeId master, long keys, long mastersKeys) implements Risk {}
 
+    /** The replica that takes over has answered commands of its master with an error. Its offset does not show that it lacks these writes. */
+    @WireName("WritesRefused")
+    @Rated(Level.HIGH)
+    record WritesRefused(NodeId replica, NodeId master, long commands) implements Risk {}
+
     /** The source cannot read the format of the target, so keys that have moved cannot move back. */
     @WireName("KeysStay")
     @Rated(Level.MEDIUM)

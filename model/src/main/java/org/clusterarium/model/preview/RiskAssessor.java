@@ -428,6 +428,9 @@ final class RiskAssessor {
         if (picture.topology().follows(successor, master) && own.mayLackKeysOf(masterFacts)) {
             risks.add(new Risk.KeysMissing(successor, master, own.keys(), masterFacts.keys()));
         }
+        if (picture.topology().follows(successor, master) && own.refusedWritesOf(masterFacts) > 0) {
+            addOnce(new Risk.WritesRefused(successor, master, own.refusedWritesOf(masterFacts)));
+        }
     }
 
     /** Checks that the old master and its other replicas can replicate the new master, whose RDB format may be newer than theirs. */

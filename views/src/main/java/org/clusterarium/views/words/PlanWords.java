@@ -200,6 +200,7 @@ public final class PlanWords {
             case Risk.NoVotes(var replica) -> of(replica);
             case Risk.KeysStay(var source, var target) -> of(source, target);
             case Risk.KeysMissing(var replica, var master, var keys, var all) -> of(replica, master, keys, all);
+            case Risk.WritesRefused(var replica, var master, var commands) -> of(replica, master, commands);
             case Risk.TwoMasters(var old, var replica) -> of(old, replica);
             case Risk.EarlierSuccessor(var successor, var replica) -> of(successor, replica);
             case Risk.NoHandover(var master, var replica) -> of(master, replica);

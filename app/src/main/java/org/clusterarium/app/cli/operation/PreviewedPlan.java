@@ -165,6 +165,7 @@ public record PreviewedPlan(
                     Risk.StaleSuccessor _,
                     Risk.EarlierSuccessor _,
                     Risk.KeysDropped _,
+                    Risk.WritesRefused _,
                     Risk.OwnWritesDropped _ -> refused("--lose-writes", PlanObstacle.SAID, words.risk(risk));
             case Risk.KeysMissing lack ->
                 refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());

@@ -65,9 +65,21 @@ public final class Side {
     /**
      * What the Sentinels say about a deployment now.
      *
-     * @param lostReplicas that they cannot reach. An old master that hangs is among them, and no server lists it
+     * @param replicas that they can reach. An old master that has just returned is among them, and no server lists it
+     * @param lostReplicas that they cannot reach, such as an old master that hangs
      */
-    public record SentinelView(NodeAddress master, List<NodeAddress> lostReplicas) {}
+    public record SentinelView(NodeAddress master, List<NodeAddress> replicas, List<NodeAddress> lostReplicas) {
+        private List<NodeAddress> reachable() {
+            return Stream.concat(Stream.of(master), replicas.stream())
+                    .map(NodeAddress::withoutBus)
+                    .toList();
+        }
+
+        private List<NodeAddress> all() {
+            return Stream.concat(reachable().stream(), lostReplicas.stream().map(NodeAddress::withoutBus))
+                    .toList();
+        }
+    }
 
     /**
      * @param sshServer the SSH server in front of the deployment, or empty; behind it, the same address can be a different server
@@ -114,7 +126,7 @@ public final class Side {
             return new Layout(false, List.of(), lastLayout.servers());
         }
         List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.forPolling(), gateway.routes())
-                .of(sentinelMaster.map(List::of).orElse(List.copyOf(knownServers))));
+                .of(watched.map(SentinelView::reachable).orElse(List.copyOf(knownServers))));
         if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
             answers.removeAll(MemberViews.foreignAnswers(answers));
         }
@@ -132,13 +144,13 @@ public final class Side {
         }
         knownServers.addAll(layout.servers());
         nodes = answers.stream().flatMap(answer -> answer.id().stream()).toList();
-        silentServers = silentServers(
-                answers, layout, watched.map(SentinelView::lostReplicas).orElse(List.of()));
+        silentServers =
+                silentServers(answers, layout, watched.map(SentinelView::all).orElse(List.of()));
         return layout;
     }
 
     /** Outside a cluster, earlier servers count too: no server lists a master that was replaced while it hung. */
-    private List<NodeAddress> silentServers(List<NodeObservation> answers, Layout layout, List<NodeAddress> lost) {
+    private List<NodeAddress> silentServers(List<NodeObservation> answers, Layout layout, List<NodeAddress> watched) {
         Stream<NodeAddress> listed = answers.stream()
                 .flatMap(answer -> answer.view().nodes().stream())
                 .filter(node ->
@@ -147,7 +159,7 @@ public final class Side {
         Stream<NodeAddress> earlier = layout.isCluster()
                 ? Stream.empty()
                 : Stream.concat(lastLayout.servers().stream(), silentServers.stream());
-        return Stream.of(listed, earlier, lost.stream().map(NodeAddress::withoutBus))
+        return Stream.of(listed, earlier, watched.stream())
                 .flatMap(servers -> servers)
                 .distinct()
                 .filter(server -> !layout.servers().contains(server))

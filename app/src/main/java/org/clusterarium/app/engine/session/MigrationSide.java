@@ -2,8 +2,10 @@ package org.clusterarium.app.engine.session;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.migration.Side;
@@ -65,13 +67,16 @@ public final class MigrationSide implements AutoCloseable {
     }
 
     private static Side.SentinelView viewOf(MasterReport master, ServerGateway gateway) {
-        List<NodeAddress> lost = master.replicas().stream()
+        Map<Boolean, List<NodeAddress>> byLoss = master.replicas().stream()
                 .map(ReplicaReport::instance)
-                .filter(InstanceReport::isLost)
-                .map(replica -> gateway.routes().reachable(replica.address()))
-                .toList();
+                .collect(Collectors.partitioningBy(
+                        InstanceReport::isLost,
+                        Collectors.mapping(
+                                replica -> gateway.routes().reachable(replica.address()), Collectors.toList())));
         return new Side.SentinelView(
-                gateway.routes().reachable(master.instance().address()), lost);
+                gateway.routes().reachable(master.instance().address()),
+                byLoss.getOrDefault(false, List.of()),
+                byLoss.getOrDefault(true, List.of()));
     }
 
     /** Returns the requested master if the Sentinels know it. If none was requested, returns the master of a seed, or else the only one. */

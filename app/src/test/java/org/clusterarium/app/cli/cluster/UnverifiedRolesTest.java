@@ -196,6 +196,23 @@ class UnverifiedRolesTest {
     }
 
     @Test
+    void aReplicaThatHasRefusedWritesTakesOverOnlyWithConsent() {
+        RedisProcess master = keep(RedisProcess.start());
+        RedisProcess replica = keep(RedisProcess.start("--rename-command", "COPY", "UNKNOWN_TO_THE_MASTER"));
+        replica.send("REPLICAOF", "127.0.0.1", Integer.toString(master.address().port()));
+        Await.until("the replica is in sync", 30, () -> replica.ask("INFO").contains("master_link_status:up"));
+        master.send("SET", "key", "value");
+        master.send("COPY", "key", "copy");
+        Await.until("the replica has refused it", () -> replica.ask("INFO").contains("unexpected_error_replies:1"));
+
+        assertThat(commands.execute("cluster", "failover", name(master), name(replica), "--yes"))
+                .isOne();
+
+        assertThat(commands.err()).contains("has refused commands of its master", "--lose-writes");
+        assertThat(master.ask("INFO", "replication")).contains("role:master");
+    }
+
+    @Test
     void aHangingReplicaIsNamedAsNotMoved() {
         TestDeployment servers = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
         servers.server(2).pause();

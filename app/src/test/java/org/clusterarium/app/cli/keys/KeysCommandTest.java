@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.TestDeployment;
@@ -131,6 +132,26 @@ class KeysCommandTest {
             Map<String, Long> told = byName(json().path("types"));
             assertThat(told.keySet()).isEqualTo(usage.keySet());
             told.forEach((type, bytes) -> assertThat(bytes).as(type).isCloseTo(usage.get(type), withinPercentage(10)));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6", "REDIS_7"})
+    void aSmallStreamHasSpareRoomOnlyWhereTheServerReservesIt(TestServer server) throws IOException {
+        try (TestDeployment cluster = TestDeployment.cluster(server, 1, 0)) {
+            must(cluster, List.of("XADD", "stream", "1-1", "field", "value"));
+            long usage = ((NodeReply.Int) cluster.send(0, "MEMORY", "USAGE", "stream")).value();
+            must(cluster, List.of("SAVE"));
+
+            commands.execute(
+                    "keys",
+                    "report",
+                    cluster.server(0).folder().resolve("dump.rdb").toString(),
+                    "--json");
+
+            assertThat(byName(json().path("types")).values())
+                    .singleElement(InstanceOfAssertFactories.LONG)
+                    .isCloseTo(usage, withinPercentage(50));
         }
     }
 

@@ -156,6 +156,23 @@ class MigrateJobTest {
     }
 
     @Test
+    void aSwitchClosesASecondMasterThatOnlyTheSentinelsList() throws Exception {
+        try (MigrationServers source = MigrationServers.withSentinel(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
+            NodeAddress stray = source.all().getLast();
+            source.at(stray, "REPLICAOF", "NO", "ONE");
+            // the Sentinel cannot make it a replica again
+            source.at(stray, "ACL", "SETUSER", "default", "-slaveof", "-replicaof");
+
+            done(source, target, "--yes --switch");
+
+            assertThat(source.at(stray, "SET", "late", 1).complaint())
+                    .as(commands.said())
+                    .startsWith("NOPERM");
+        }
+    }
+
+    @Test
     void itRefusesWhatWouldLoseDataAndChangesNothing() throws Exception {
         try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
                 MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {

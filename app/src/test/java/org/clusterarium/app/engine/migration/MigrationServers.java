@@ -116,7 +116,7 @@ final class MigrationServers implements AutoCloseable {
                 List.of(seed()),
                 all(),
                 () -> named(command -> gateway.forPolling().ask(seed(), command))
-                        .map(master -> new Side.SentinelView(master, List.of())));
+                        .map(master -> new Side.SentinelView(master, List.of(), List.of())));
     }
 
     private Optional<NodeAddress> named(Function<NodeCommand, NodeReply> ask) {
