@@ -74,7 +74,8 @@ public final class ReplicationCheck {
             long refused = own.refusedWritesOf(masterOrUnknown);
             if (refused > 0) {
                 findings.add(new ReplicationFinding.ReplicaRefusesWrites(replica.id(), master, refused));
-            } else if (own.lacksKeysOf(masterOrUnknown)) {
+            } else if (own.lacksKeysOf(masterOrUnknown)
+                    || !merged.has(Capability.BUS) && own.hasFewerKeysAtOffsetOf(masterOrUnknown)) {
                 findings.add(new ReplicationFinding.ReplicaLacksKeys(
                         replica.id(), master, own.keys(), masterOrUnknown.keys()));
             }

@@ -305,9 +305,23 @@ public record ServerState(
      */
     public boolean mayLackKeysOf(ServerState master) {
         long bytesBetween = Math.abs(master.replicationOffset() - replicationOffset());
+        return isComparable() && master.keys() - keys() > bytesBetween + keys();
+    }
+
+    /**
+     * Whether this replica has fewer keys than its master, although it has received every byte. Use it only outside a cluster: after an atomic slot
+     * migration, each node deletes the moved keys at its own pace.
+     */
+    public boolean hasFewerKeysAtOffsetOf(ServerState master) {
+        return isComparable()
+                && !platform().isOtherProduct()
+                && replicationOffset() == master.replicationOffset()
+                && keys() < master.keys();
+    }
+
+    private boolean isComparable() {
         boolean isCountKnown = !version().isEmpty() && !obstacles().contains(WriteObstacle.LOADING);
-        boolean isInSync = masterLinkUp() && !isSyncing() && replicationOffset() > 0;
-        return isCountKnown && isInSync && master.keys() - keys() > bytesBetween + keys();
+        return isCountKnown && masterLinkUp() && !isSyncing() && replicationOffset() > 0;
     }
 
     /** Whether another server has taken over from the master of this replica, which still has the old history. */

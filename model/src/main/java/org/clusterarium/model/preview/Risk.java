@@ -305,7 +305,7 @@ public sealed interface Risk {
     @Rated(Level.LOW)
     record Irreversible(PlanStep step) implements Risk {}
 
-    /** The replica that takes over lacks most keys of its master, although its link is up. */
+    /** The replica that takes over lacks keys of its master, although its link is up. */
     @WireName("KeysMissing")
     @Rated(Level.HIGH)
     record KeysMissing(NodeId replica, NodeId master, long keys, long mastersKeys) implements Risk {}

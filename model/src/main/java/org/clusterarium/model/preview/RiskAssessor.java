@@ -425,11 +425,13 @@ final class RiskAssessor {
         if (!refused.isEmpty()) {
             risks.add(new Risk.SuccessorLacksUsers(successor, master, String.join(", ", refused)));
         }
-        if (picture.topology().follows(successor, master) && own.mayLackKeysOf(masterFacts)) {
-            risks.add(new Risk.KeysMissing(successor, master, own.keys(), masterFacts.keys()));
-        }
         if (picture.topology().follows(successor, master) && own.refusedWritesOf(masterFacts) > 0) {
             addOnce(new Risk.WritesRefused(successor, master, own.refusedWritesOf(masterFacts)));
+        }
+        boolean lacksKeys = own.mayLackKeysOf(masterFacts)
+                || !picture.topology().has(Capability.BUS) && own.hasFewerKeysAtOffsetOf(masterFacts);
+        if (picture.topology().follows(successor, master) && lacksKeys) {
+            risks.add(new Risk.KeysMissing(successor, master, own.keys(), masterFacts.keys()));
         }
     }
 

@@ -213,6 +213,24 @@ class UnverifiedRolesTest {
     }
 
     @Test
+    void aReplicaThatLacksOneKeyAtTheOffsetOfItsMasterIsFound() {
+        TestDeployment pair =
+                keep(TestDeployment.replicated(TestServer.REDIS_7, 1, "--repl-ping-replica-period", "3600"));
+        pair.send(0, "MSET", "a", "1", "b", "2", "c", "3");
+        Await.until(
+                "the replica has the keys", () -> pair.server(1).ask("GET", "c").equals("3"));
+        pair.send(1, "CONFIG", "SET", "replica-read-only", "no");
+        pair.send(1, "DEL", "c");
+
+        commands.execute("cluster", "check", name(pair.server(0)));
+        assertThat(commands.said()).contains("has only 2 of the 3 keys");
+
+        assertThat(commands.execute("cluster", "failover", name(pair.server(0)), name(pair.server(1)), "--yes"))
+                .isOne();
+        assertThat(commands.err()).contains("has only 2 of the 3 keys", "--lose-writes");
+    }
+
+    @Test
     void aHangingReplicaIsNamedAsNotMoved() {
         TestDeployment servers = keep(TestDeployment.replicated(TestServer.REDIS_7, 2));
         servers.server(2).pause();
