@@ -228,10 +228,11 @@ class RandomIncidentsTest {
     private static boolean isServedWithin(long micros, int port, Deeds deeds) {
         return deeds.of(port, Deeds.Kind.KILLED, Deeds.Kind.SHUT_DOWN, Deeds.Kind.EXITED)
                 .anyMatch(end -> deeds.all().stream()
+                                // by their order, because two deeds can have the same millisecond
+                                .dropWhile(deed -> !deed.equals(end))
                                 .filter(deed -> deed.kind() == Deeds.Kind.LEADS
                                         || deed.kind() == Deeds.Kind.CAME_BACK && deed.port() == port)
                                 .mapToLong(Deeds.Deed::micros)
-                                .filter(served -> served > end.micros())
                                 .findFirst()
                                 // the test does not look at the servers after its last deed
                                 .orElse(end.micros())
