@@ -48,11 +48,7 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, List<byte[]> kept, Op
             List<List<NodeReply>> exists = askOwners(keys, List.of("EXISTS"));
             for (int i = 0; i < keys.size(); i++) {
                 if (!(exists.get(i).getFirst() instanceof NodeReply.Int number)) {
-                    return new KeyClashes(
-                            List.of(),
-                            List.of(),
-                            List.of(),
-                            Optional.of(exists.get(i).getFirst()));
+                    return ofTrouble(exists.get(i).getFirst());
                 }
                 (number.value() == 0 ? found.missing() : keysAtBoth).add(keys.get(i));
             }
@@ -60,7 +56,7 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, List<byte[]> kept, Op
                 Optional<NodeReply> trouble =
                         compare(keysAtBoth.subList(from, Math.min(keysAtBoth.size(), from + COMPARED_TOGETHER)), found);
                 if (trouble.isPresent()) {
-                    return new KeyClashes(List.of(), List.of(), List.of(), trouble);
+                    return ofTrouble(trouble.get());
                 }
             }
             return found;
@@ -110,6 +106,10 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, List<byte[]> kept, Op
                             questions.stream().map(question -> ofOwner.next()).toList())
                     .toList();
         }
+    }
+
+    private static KeyClashes ofTrouble(NodeReply trouble) {
+        return new KeyClashes(List.of(), List.of(), List.of(), Optional.of(trouble));
     }
 
     /** The error of a connection does not say which master is meant. */
