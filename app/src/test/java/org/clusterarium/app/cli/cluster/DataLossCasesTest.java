@@ -75,7 +75,11 @@ class DataLossCasesTest {
     void aFailedBackupLeavesNoFilesBesideTheEarlierOne() {
         assertThat(backUp()).as(commands.said()).isZero();
         String[] earlier = folder.resolve("backup").toFile().list();
-        Await.until("the copy has ended", () -> ask(1, "INFO").contains("connected_slaves:0"));
+        // the server may close the connection before it has noticed the end of its child process
+        Await.until("the copy and its snapshot have ended", () -> {
+            String info = ask(1, "INFO");
+            return info.contains("connected_slaves:0") && info.contains("rdb_bgsave_in_progress:0");
+        });
 
         failABackupByAMove(false);
 
@@ -86,7 +90,7 @@ class DataLossCasesTest {
         // a server makes one snapshot at a time, so the backup waits behind this slow one
         ask(1, "SET", KEY_OF_SECOND_MASTER, "1");
         ask(1, "CONFIG", "SET", "rdb-key-save-delay", "600000000");
-        ask(1, "BGSAVE");
+        assertThat(ask(1, "BGSAVE")).isEqualTo("Background saving started");
         CompletableFuture<Integer> backup = CompletableFuture.supplyAsync(this::backUp, Thread::startVirtualThread);
         Await.until(
                 () -> "a copy is asked for\n" + commands.said(),
