@@ -39,6 +39,34 @@ public final class ConfigValue {
         return words(reported).equals(words(wanted)) || words(reported).equals(words(wanted.toLowerCase(Locale.ROOT)));
     }
 
+    /** Whether a server that reports this value of an option has taken the wanted one. Servers reorder event classes, and list all classes of clients. */
+    public static boolean isSet(String option, String reported, String wanted) {
+        return switch (option) {
+            case "notify-keyspace-events" -> eventClasses(reported).equals(eventClasses(wanted));
+            case "client-output-buffer-limit" -> outputLimits(reported).containsAll(outputLimits(wanted));
+            default -> areSame(reported, wanted);
+        };
+    }
+
+    /** The alias {@code A} stands for more classes on newer servers, so it stays in the result beside those that it has always had. */
+    private static List<Integer> eventClasses(String letters) {
+        return letters.replace("A", "Ag$lshzxet")
+                .chars()
+                .distinct()
+                .sorted()
+                .boxed()
+                .toList();
+    }
+
+    /** Returns four words for each class of clients: its name, the hard limit, the soft limit and its seconds. */
+    private static List<List<String>> outputLimits(String value) {
+        return Stream.of(value.toLowerCase(Locale.ROOT)
+                        .replace("replica", "slave")
+                        .split("\\s+(?=normal|slave|pubsub)"))
+                .map(ConfigValue::words)
+                .toList();
+    }
+
     private static List<String> words(String value) {
         return Stream.of(value.strip().split("\\s+"))
                 .map(word -> bytes(word).isPresent() ? Long.toString(bytes(word).getAsLong()) : word)

@@ -131,6 +131,14 @@ public record InfoReply(Map<String, String> fields) {
         return text("run_id").filter(runId -> !runId.equals(earlierRunId)).isPresent() && !hasKeysInAof();
     }
 
+    /** Whether the server has counted writes, in any database, since an earlier reply. A snapshot resets that counter, and hides the writes before it. */
+    public boolean showsWritesSince(InfoReply earlier) {
+        String counter = "rdb_changes_since_last_save";
+        boolean wasReset = !text("rdb_last_save_time").equals(earlier.text("rdb_last_save_time"));
+        return number(counter).orElse(0)
+                > (wasReset ? 0 : earlier.number(counter).orElse(0));
+    }
+
     /** Whether the server was started with a configuration file; empty if the reply does not tell. */
     public Optional<Boolean> hasConfigFile() {
         return text("config_file").map(path -> !path.isEmpty());

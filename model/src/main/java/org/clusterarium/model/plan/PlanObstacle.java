@@ -74,6 +74,7 @@ public enum PlanObstacle {
     NO_TAKER("No other master can take the slots of {0}"),
     SOURCE_NO_MASTER("{0} is a Sentinel or a read-only replica, so it cannot send keys. Name the master"),
     SOURCE_HAS_KEYS("{0} has keys again ({1}). Stop the clients that write there, and repeat the import"),
+    SOURCE_WAS_WRITTEN("clients wrote to {0} during the copy, so the cluster may lack these writes"),
     SOURCE_IS_MEMBER("The source is a node of this cluster: {0}"),
     ALREADY_DOWN("A master is already down. If you take another host away, the cluster could stop: {0}"),
     EMPTY_HOST("No node of the cluster is on {0}"),
@@ -196,7 +197,7 @@ public enum PlanObstacle {
             "Node {0} has keys in database {1}, but node {2} does not have this database. Start {2} with cluster-databases above {1} first"),
     FEWER_DATABASES(
             "Node {0} has {1} databases, and its master {2} would have {3}. A replica stops when it gets a key of a database that it does not have. Start it with the same number"),
-    KEYS_TOO_NEW("Keys of {0} ({1}) cannot move to {2} ({3}), because it cannot read their format"),
+    KEYS_TOO_NEW("Keys of {0} ({1}) cannot move to {2} ({3}), which cannot read their format. Upgrade it first"),
     LACKS_REPLICAS(
             "Node {0} refuses every write, so no key can move there. Its min-replicas-to-write needs a replica that is up to date. Bring one back, or set min-replicas-to-write to 0 there"),
     CANNOT_SAVE(
@@ -241,7 +242,7 @@ public enum PlanObstacle {
     LOSS_REPEATS(
             "The move does not go on, because more keys could be lost: {0}. Roll it back or leave it, and remove the cause"),
     CHECK_TWO_VALUES("keys ({0}) stay on {1}, because {2} has other values for them. cluster check --deep names them"),
-    CHECK_UNREACHED("these nodes could not be asked, and have not got the new value: {0}"),
+    CHECK_UNREACHED("these nodes did not report the option, and have not got the new value: {0}"),
     HEIR_LACKS_KEYS("Replica {0} has only {1} of the {2} keys of its master. The failover would lose the others"),
     IMPORT_EVICTS(
             "{0} has room for {1} MB, but the import would bring about {2} MB. With its maxmemory-policy it would delete keys. Give it more memory"),
@@ -261,7 +262,7 @@ public enum PlanObstacle {
     NO_MASTER_TO_WATCH("The first Sentinel needs exactly one master, but {0} masters answer"),
     NO_SUCH_OPTION("No server has an option {0}"),
     ONLY_UNREACHED(
-            "Nothing was changed. These nodes cannot be asked for their value, and no other node needs the change: {0}"),
+            "Nothing was changed. These nodes do not answer or lack the option, and no other node needs the change: {0}"),
     MASTER_UNNAMED("Name the master; the Sentinels watch {0}"),
     NOT_WATCHED("No Sentinel watches a master with the name {0}. They watch: {1}"),
     WATCHED_TWICE(

@@ -5,8 +5,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.text.WireName;
@@ -172,7 +175,18 @@ public sealed interface Risk {
      */
     @WireName("CannotFollow")
     @Rated(Level.MEDIUM)
-    record CannotFollow(NodeId node, String version, NodeId master, String versionOfMaster) implements Risk {}
+    record CannotFollow(NodeId node, String version, NodeId master, String versionOfMaster) implements Risk {
+        /** Compares two reported versions, such as {@code redis 7.0.15}; empty if the node can copy from the master, or a version is unknown. */
+        public static Optional<Risk> of(NodeId node, String version, NodeId master, String versionOfMaster) {
+            return RdbVersions.canCopy(version, versionOfMaster)
+                    ? Optional.empty()
+                    : Optional.of(new CannotFollow(
+                            node,
+                            ReportedVersion.displayText(version),
+                            master,
+                            ReportedVersion.displayText(versionOfMaster)));
+        }
+    }
 
     /**
      * From this step on, a server with the current version cannot replicate from its master, so the upgrade cannot be rolled back.

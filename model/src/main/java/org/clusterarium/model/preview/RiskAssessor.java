@@ -446,16 +446,14 @@ final class RiskAssessor {
         String own = picture.factsOf(node).version();
         String ofMaster = picture.factsOf(master).version();
         recordCheck(RiskCheck.FORMATS, !own.isEmpty() && !ofMaster.isEmpty());
-        Risk risk = new Risk.CannotFollow(
-                node, ReportedVersion.displayText(own), master, ReportedVersion.displayText(ofMaster));
         boolean isUpgraded = plan.steps().stream()
                 .anyMatch(step -> step instanceof PlanStep.VerifyRestart verify
                         && verify.nodes().contains(node)
                         && !verify.version().isEmpty()
                         && ReportedVersion.is(ofMaster, verify.version()));
-        if (!RdbVersions.canCopy(own, ofMaster) && !isUpgraded && !risks.contains(risk)) {
-            risks.add(risk);
-        }
+        Risk.CannotFollow.of(node, own, master, ofMaster)
+                .filter(risk -> !isUpgraded && !risks.contains(risk))
+                .ifPresent(risks::add);
     }
 
     /** Reports slots of a failed node that go to another node, which may lack their keys. */

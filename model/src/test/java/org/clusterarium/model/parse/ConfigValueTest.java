@@ -20,4 +20,20 @@ class ConfigValueTest {
     void aValueIsTheSameInAnotherSpelling(String reported, String wanted, boolean isSame) {
         assertThat(ConfigValue.areSame(reported, wanted)).isEqualTo(isSame);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "notify-keyspace-events, AKE, KEA, true",
+        "notify-keyspace-events, AKE, KEAx, true",
+        "notify-keyspace-events, xE, Ex, true",
+        "notify-keyspace-events, AKE, KEAn, false",
+        "notify-keyspace-events, xe, Ex, false",
+        "client-output-buffer-limit, normal 0 0 0 slave 1024 2048 60 pubsub 1 2 3, replica 1kb 2kb 60, true",
+        "client-output-buffer-limit, normal 0 0 0 slave 1024 2048 60 pubsub 1 2 3, pubsub 1 2 3 normal 0 0 0, true",
+        "client-output-buffer-limit, normal 0 0 0 slave 1024 2048 60 pubsub 1 2 3, replica 1 2 3, false",
+        "dbfilename, ab, ba, false"
+    })
+    void aServerMayReorderOrCompleteAValue(String option, String reported, String wanted, boolean isSet) {
+        assertThat(ConfigValue.isSet(option, reported, wanted)).isEqualTo(isSet);
+    }
 }

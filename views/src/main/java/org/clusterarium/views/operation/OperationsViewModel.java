@@ -254,7 +254,7 @@ public final class OperationsViewModel {
             runAfterConfirmation(
                     Verb.ROLL_BACK,
                     operation.state().operation().plan(),
-                    List.of(),
+                    operation.rollbackRisks(moment.snapshot().get()),
                     () -> unfinished.rollBack(operation, pace.get()));
         }
     }

@@ -3,6 +3,7 @@ package org.clusterarium.app.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
@@ -19,6 +20,7 @@ import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An import that stops, and is carried on by another command. */
@@ -217,8 +219,9 @@ class ImportCommandTest {
         }
     }
 
-    @Test
-    void keysThatClientsWriteToTheSourceMeanwhileAreReported() {
+    @ParameterizedTest
+    @CsvSource({"--replace, has keys again (1)", "--copy, the cluster may lack these writes"})
+    void keysThatClientsWriteToTheSourceMeanwhileAreReported(String option, String doubt) {
         Commands commands = new Commands(folder);
         try (TestDeployment cluster = TestDeployment.cluster(1, 0);
                 RedisProcess source = RedisProcess.start()) {
@@ -232,10 +235,10 @@ class ImportCommandTest {
                     },
                     Thread::startVirtualThread);
 
-            importKeys(commands, cluster, source, "--throttle=100");
+            importKeys(commands, cluster, source, "--throttle=100", option);
             client.join();
 
-            assertThat(commands.out()).contains("Done, not verified", "has keys again (1)");
+            assertThat(commands.out()).contains("Done, not verified", doubt);
         }
     }
 
@@ -262,14 +265,15 @@ class ImportCommandTest {
         }
     }
 
-    private static int importKeys(Commands commands, TestDeployment cluster, RedisProcess source, String option) {
-        return commands.execute(
+    private static int importKeys(Commands commands, TestDeployment cluster, RedisProcess source, String... options) {
+        List<String> words = new ArrayList<>(List.of(
                 "cluster",
                 "import",
                 cluster.server(0).address().hostAndPort(),
                 "--from",
                 source.address().hostAndPort(),
-                "--yes",
-                option);
+                "--yes"));
+        words.addAll(List.of(options));
+        return commands.execute(words.toArray(String[]::new));
     }
 }

@@ -9,6 +9,7 @@ import org.clusterarium.app.support.Commands;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -170,5 +171,23 @@ class SetConfigTroubleTest {
         cluster.everywhere("CONFIG", "SET", "cluster-node-timeout", "400");
         commands.execute("cluster", "check", address(0));
         assertThat(commands.out()).contains("On " + address(0) + ", the replication backlog", "very short (400 ms)");
+    }
+
+    @Test
+    void aNodeThatLacksTheOptionIsNamedInTheResult() {
+        try (RedisProcess newer = RedisProcess.start(TestServer.REDIS_7_2);
+                RedisProcess older = RedisProcess.start()) {
+            newer.send(
+                    "REPLICAOF", "127.0.0.1", Integer.toString(older.address().port()));
+            Await.until("the replica is in sync", 30, () -> older.ask("INFO").contains("state=online"));
+            String address = older.address().hostAndPort();
+
+            commands.execute("cluster", "set-config", address, "set-max-listpack-entries=77", "--yes");
+
+            assertThat(commands.out())
+                    .as(commands.said())
+                    .contains("have not got the new value: " + address)
+                    .doesNotContain("[OK]");
+        }
     }
 }

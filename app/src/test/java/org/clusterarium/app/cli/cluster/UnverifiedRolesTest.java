@@ -156,6 +156,24 @@ class UnverifiedRolesTest {
     }
 
     @Test
+    void aMaintenanceNamesAServerThatHasFailedSinceItsTurn() {
+        TestDeployment cluster = keep(TestDeployment.cluster(2, 2));
+        Operator operator = new Operator(commands::err, question -> {
+            if (question.startsWith("4 of 4")) {
+                cluster.server(question.contains(name(cluster.server(0))) ? 1 : 0)
+                        .kill();
+            }
+            return "yes";
+        });
+
+        commands.execute(operator, "cluster", "maintenance", name(cluster.server(0)), "--node-by-node", "--yes");
+
+        assertThat(commands.said())
+                .contains("Done, not verified", "does not answer")
+                .doesNotContain("[OK]");
+    }
+
+    @Test
     void aMaintenanceNamesAServerWhoseShardHasLostItsKeys() {
         TestDeployment cluster = keep(TestDeployment.cluster(1, 1));
         cluster.send(0, "MSET", "{a}1", "value", "{a}2", "value");

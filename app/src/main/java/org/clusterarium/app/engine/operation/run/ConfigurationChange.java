@@ -33,7 +33,7 @@ public final class ConfigurationChange {
      *
      * @param nodes the reachable nodes that should get the value
      * @param isIncluded whether a member that does not answer should get it too
-     * @throws RefusedException if the option is a secret, no server has it, or only nodes that cannot be asked may need the change
+     * @throws RefusedException if the option is a secret, no server has it, or only nodes that report no value may need the change
      */
     public static Plan plan(
             ClusterGateway watcher,
@@ -50,6 +50,7 @@ public final class ConfigurationChange {
                 .filter(isIncluded.and(id -> !picture.facts().containsKey(id)))
                 .collect(Collectors.toCollection(ArrayList::new));
         List<String> withoutConfig = new ArrayList<>();
+        List<NodeId> withoutOption = new ArrayList<>();
         for (NodeObservation node : nodes) {
             // a server of another version can lack the option
             NodeReply reply = watcher.ask(node.address(), NodeCommand.of("CONFIG", "GET", option));
@@ -60,6 +61,8 @@ public final class ConfigurationChange {
             }
             if (!reply.isOk()) {
                 unreached.add(node.id().orElseThrow());
+            } else if (!before.containsKey(node.id().orElseThrow())) {
+                withoutOption.add(node.id().orElseThrow());
             }
         }
         if (before.isEmpty() && !withoutConfig.isEmpty()) {
@@ -67,6 +70,7 @@ public final class ConfigurationChange {
         } else if (before.isEmpty() && unreached.isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_SUCH_OPTION, option);
         }
+        unreached.addAll(withoutOption);
         Plan plan = ConfigurationPlanner.plan(picture, option, value, before).withUnreached(unreached);
         boolean harms = PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks().stream()
                 .anyMatch(risk -> risk instanceof Risk.Setting && risk.level() == Risk.Level.HIGH);

@@ -7,9 +7,10 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Projection;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
 
-/** Ends a maintenance: doubts the result for each server that lacks its planned role, or most of its keys. A failure between two steps makes none of them fail. */
+/** Ends a maintenance: doubts the result for each server that is silent, or lacks its planned role or most of its keys. A failure between two steps makes none of them fail. */
 public record CheckMaintenanceStep() implements Step {
     @Override
     public void needs(RequiredRights rights) {
@@ -27,7 +28,14 @@ public record CheckMaintenanceStep() implements Step {
                 .toList());
         for (int i = 0; i < planned.size(); i++) {
             ClusterNode node = planned.get(i);
-            replies.get(i).text().map(NodeInfo::parse).ifPresent(info -> compare(io, node, info));
+            NodeReply reply = replies.get(i);
+            if (reply.isOk()) {
+                compare(io, node, NodeInfo.parse(reply.exact()));
+            } else {
+                io.progress()
+                        .doubt(Verification.unverified(
+                                PlanObstacle.GIVES_NO_ANSWER, node.id(), Reason.fromReply(reply)));
+            }
         }
     }
 

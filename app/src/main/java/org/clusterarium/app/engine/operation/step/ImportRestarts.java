@@ -25,12 +25,12 @@ final class ImportRestarts {
 
     private final Optional<String> firstSourceRunId;
 
-    /** Notes the {@code run_id} of the source and of the masters. Create it before the first key is sent. */
-    ImportRestarts(StepIo io, PlanStep.ImportKeys step) {
+    /** Notes the {@code run_id} of the source and of the masters. Create it before the first key is sent, with the source's INFO. */
+    ImportRestarts(StepIo io, PlanStep.ImportKeys step, InfoReply source) {
         this.io = io;
         this.step = step;
         StepContext context = io.context();
-        sourceRunId = info(step.source()).text("run_id");
+        sourceRunId = source.text("run_id");
         firstSourceRunId = firstRunId(AddressId.of(step.source()), sourceRunId);
         // each attempt at a copy sends all missing keys again, so an earlier loss at a master does not matter
         masters = (step.copy() ? context.now() : context.before())

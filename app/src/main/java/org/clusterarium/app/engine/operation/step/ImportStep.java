@@ -98,7 +98,8 @@ final class ImportStep implements Step {
         mayClash = !io.askEach(masters.stream().map(context::addressOf).toList(), StepIo.INFO).stream()
                 .allMatch(ImportStep::hasNoKeys);
         requireNoLoss(io);
-        ImportRestarts restarts = new ImportRestarts(io, step);
+        InfoReply sourceBefore = InfoReply.of(io.ask(step.source(), StepIo.INFO));
+        ImportRestarts restarts = new ImportRestarts(io, step, sourceBefore);
         String cursor = "0";
         do {
             io.checkStop();
@@ -113,25 +114,24 @@ final class ImportStep implements Step {
         NodeReply source = io.ask(step.source(), StepIo.INFO);
         learnOwners(io);
         restarts.doubt(masters, InfoReply.of(source));
-        checkSource(io, source);
+        checkSource(io, sourceBefore, source);
     }
 
-    /** A scan misses keys that clients write meanwhile. Only after a move does the source show them. */
-    private void checkSource(StepIo io, NodeReply info) {
+    /** A scan misses keys that clients write meanwhile. After a move the source still has them; after a copy only its counter shows them. */
+    private void checkSource(StepIo io, InfoReply before, NodeReply info) {
         if (keptKeys > 0) {
             io.progress().verifications = Stream.concat(
                             io.progress().verifications.stream(),
                             Stream.of(Verification.passed(PlanObstacle.CHECKED_KEPT, keptKeys)))
                     .toList();
         }
-        if (step.copy()) {
-            return;
-        }
         String source = step.source().hostAndPort();
         long left = InfoReply.of(info).keysByDatabase().getOrDefault(step.database(), 0L) - keptKeys;
         if (!info.isOk()) {
             io.progress().doubt(Verification.unverified(PlanObstacle.CHECK_UNANSWERED, source, Reason.fromReply(info)));
-        } else if (left > 0) {
+        } else if (step.copy() && InfoReply.of(info).showsWritesSince(before)) {
+            io.progress().doubt(Verification.unverified(PlanObstacle.SOURCE_WAS_WRITTEN, source));
+        } else if (!step.copy() && left > 0) {
             io.progress().doubt(Verification.unverified(PlanObstacle.SOURCE_HAS_KEYS, source, left));
         }
     }

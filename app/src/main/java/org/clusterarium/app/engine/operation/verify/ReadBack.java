@@ -189,7 +189,8 @@ public final class ReadBack {
         if (OldNames.mayHelp(question, reply)) {
             reply = reader.require(reader.routes().addressOf(node), OldNames.of(question));
         }
-        return ServerQuery.settings(List.of(reply)).values().stream().anyMatch(now -> ConfigValue.areSame(now, value))
+        return ServerQuery.settings(List.of(reply)).values().stream()
+                        .anyMatch(now -> ConfigValue.isSet(parameter, now, value))
                 ? Verification.passed(PlanObstacle.CHECKED_SETTINGS)
                 : Verification.unverified(PlanObstacle.CHECK_OTHER_VALUE, node, parameter);
     }
