@@ -131,7 +131,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                 () -> ConnectionTester.test(
                         settings,
                         servers(settings, secrets),
-                        sentinels(secrets),
+                        sentinels(settings, secrets),
                         tunnel(settings, secrets),
                         ExchangeListener.NONE),
                 threads);
@@ -179,7 +179,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
             RemoteSession session = Sessions.watch(
                     settings,
                     servers(settings, secrets),
-                    sentinels(secrets),
+                    sentinels(settings, secrets),
                     tunnel(settings, secrets),
                     access.audit(settings),
                     Optional.of(place -> OperationService.on(place, access.journals())));
@@ -302,8 +302,8 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         return node -> NodeSecret.given(settings.user(), secrets.servers());
     }
 
-    private static Optional<NodeSecret> sentinels(Secrets secrets) {
-        return secrets.sentinels().map(password -> new NodeSecret(Optional.empty(), password));
+    private static Optional<NodeSecret> sentinels(ConnectionSettings settings, Secrets secrets) {
+        return NodeSecret.given(settings.sentinelUser(), secrets.sentinels());
     }
 
     private static Tunnel tunnel(ConnectionSettings settings, Secrets secrets) {

@@ -14,7 +14,9 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,34 @@ class RemoteConnectionsTest {
                     () -> file.load().settings().connections().stream()
                             .anyMatch(saved -> saved.lastKnown().size() == 3));
             assertThat(connections.saved()).singleElement().returns(typed.seeds(), ConnectionSettings::seeds);
+        }
+    }
+
+    @Test
+    void sentinelsCanHaveAUserOfTheirOwn(@TempDir Path folder) {
+        Map<String, String> variables =
+                Map.of("CLUSTERARIUM_CONFIG_DIR", folder.toString(), "CLUSTERARIUM_STATE_DIR", folder.toString());
+        try (RedisProcess master = RedisProcess.start();
+                RedisProcess sentinel = RedisProcess.startSentinel(
+                        TestServer.REDIS_7,
+                        "sentinel monitor shop 127.0.0.1 " + master.address().port()
+                                + " 1\nuser eve on >sesame &* +@all\nrequirepass other\n");
+                RemoteConnections connections = new RemoteConnections(window, new Properties(), variables)) {
+            ConnectionSettings typed = ConnectionSettings.to("shop", List.of(sentinel.address()));
+            Secrets secrets = Secrets.typed("", "", "sesame");
+
+            assertThat(connections
+                            .test(typed, secrets)
+                            .toCompletableFuture()
+                            .join()
+                            .usable())
+                    .isFalse();
+            assertThat(connections
+                            .test(typed.withSentinelUser("eve"), secrets)
+                            .toCompletableFuture()
+                            .join()
+                            .usable())
+                    .isTrue();
         }
     }
 }

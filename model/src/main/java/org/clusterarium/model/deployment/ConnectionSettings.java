@@ -22,6 +22,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param lastKnown reachable addresses of the nodes found last time: seeds too, in case all others died meanwhile
  * @param suppression accepted risks and announced maintenance
  * @param listing group, and whether the program connects when it starts
+ * @param sentinelUser for Sentinels that have a password of their own; empty for their default user
  */
 public record ConnectionSettings(
         String name,
@@ -33,7 +34,8 @@ public record ConnectionSettings(
         AddressMap addressMap,
         List<NodeAddress> lastKnown,
         AlarmSuppression suppression,
-        Listing listing) {
+        Listing listing,
+        String sentinelUser) {
     /** The most addresses that {@link #lastKnown} remembers. */
     public static final int LAST_KNOWN = 64;
 
@@ -52,7 +54,7 @@ public record ConnectionSettings(
             SshSettings ssh,
             AddressMap addressMap,
             List<NodeAddress> lastKnown) {
-        this(name, label, seeds, user, tls, ssh, addressMap, lastKnown, AlarmSuppression.NONE, Listing.DEFAULT);
+        this(name, label, seeds, user, tls, ssh, addressMap, lastKnown, AlarmSuppression.NONE, Listing.DEFAULT, "");
     }
 
     /** A connection to these seeds without password, encryption or tunnel. */
@@ -70,26 +72,32 @@ public record ConnectionSettings(
 
     public ConnectionSettings withUser(String newUser) {
         return new ConnectionSettings(
-                name, label, seeds, newUser, tls, ssh, addressMap, lastKnown, suppression, listing);
+                name, label, seeds, newUser, tls, ssh, addressMap, lastKnown, suppression, listing, sentinelUser);
+    }
+
+    public ConnectionSettings withSentinelUser(String newUser) {
+        return new ConnectionSettings(
+                name, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing, newUser);
     }
 
     public ConnectionSettings withLabel(ConnectionLabel newLabel) {
         return new ConnectionSettings(
-                name, newLabel, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing);
+                name, newLabel, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing, sentinelUser);
     }
 
     public ConnectionSettings withTls(TlsSettings newTls) {
         return new ConnectionSettings(
-                name, label, seeds, user, newTls, ssh, addressMap, lastKnown, suppression, listing);
+                name, label, seeds, user, newTls, ssh, addressMap, lastKnown, suppression, listing, sentinelUser);
     }
 
     public ConnectionSettings withSsh(SshSettings newSsh) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, newSsh, addressMap, lastKnown, suppression, listing);
+                name, label, seeds, user, tls, newSsh, addressMap, lastKnown, suppression, listing, sentinelUser);
     }
 
     public ConnectionSettings withAddressMap(AddressMap newMap) {
-        return new ConnectionSettings(name, label, seeds, user, tls, ssh, newMap, lastKnown, suppression, listing);
+        return new ConnectionSettings(
+                name, label, seeds, user, tls, ssh, newMap, lastKnown, suppression, listing, sentinelUser);
     }
 
     /** Returns a copy without these addresses. If no seed is left, the last known nodes become the seeds; without any, nothing changes. */
@@ -99,27 +107,28 @@ public record ConnectionSettings(
         List<NodeAddress> first = kept.isEmpty() ? others : kept;
         return first.isEmpty()
                 ? this
-                : new ConnectionSettings(name, label, first, user, tls, ssh, addressMap, others, suppression, listing);
+                : new ConnectionSettings(
+                        name, label, first, user, tls, ssh, addressMap, others, suppression, listing, sentinelUser);
     }
 
     public ConnectionSettings withLastKnown(List<NodeAddress> newLastKnown) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, ssh, addressMap, newLastKnown, suppression, listing);
+                name, label, seeds, user, tls, ssh, addressMap, newLastKnown, suppression, listing, sentinelUser);
     }
 
     public ConnectionSettings withSuppression(AlarmSuppression newSuppression) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, ssh, addressMap, lastKnown, newSuppression, listing);
+                name, label, seeds, user, tls, ssh, addressMap, lastKnown, newSuppression, listing, sentinelUser);
     }
 
     public ConnectionSettings with(Listing newListing) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, newListing);
+                name, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, newListing, sentinelUser);
     }
 
     public ConnectionSettings withName(String newName) {
         return new ConnectionSettings(
-                newName, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing);
+                newName, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing, sentinelUser);
     }
 
     /** What a deployment is for. PROD asks for a typed confirmation before anything may be changed. */
@@ -136,7 +145,7 @@ public record ConnectionSettings(
      * @param caFile PEM file of the trusted authorities; empty for the authorities that Java trusts
      * @param certificateFile PEM file of the client's certificate
      * @param keyFile PEM file of its private key, PKCS#8, not encrypted
-     * @param serverName sent as SNI, and expected in the certificate; empty for the host name of the address
+     * @param serverName sent as SNI, and accepted in the certificate beside the host of the address; may be empty
      */
     public record TlsSettings(
             boolean enabled,

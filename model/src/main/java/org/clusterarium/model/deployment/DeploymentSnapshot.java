@@ -146,6 +146,12 @@ public record DeploymentSnapshot(
                         .isPresent();
     }
 
+    /** Whether CLIENT PAUSE is known to hold back the writes of the node. */
+    public boolean isPaused(NodeId node) {
+        NodeStatus status = nodes.get(node);
+        return status != null && status.obstacles().contains(WriteObstacle.PAUSED);
+    }
+
     /** Whether the node runs, but does not let this program in. */
     public boolean refusesLogin(NodeId node) {
         NodeStatus status = nodes.get(node);

@@ -53,6 +53,8 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         SSH_HOST_REVOKED,
         SSH_LOGIN,
         SSH_FAILED,
+        /** The tunnel works, but the SSH server cannot connect to the node. */
+        SSH_NO_CONNECTION,
         PASSWORD_NEEDED,
         WRONG_PASSWORD,
         /** A password was given, but the server has none. */
@@ -78,6 +80,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
                     || this == UNKNOWN_HOST
                     || this == NO_ROUTE
                     || this == SSH_FAILED
+                    || this == SSH_NO_CONNECTION
                     || this == NOT_CONFIRMED;
         }
 

@@ -35,7 +35,6 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -76,8 +75,8 @@ public final class HealthRules {
         evidence.polled
                 .filter(any -> evidence.wantsAdvice)
                 .ifPresent(polled -> findings.removeIf(finding -> finding instanceof ServiceFinding.ClientsPaused paused
-                        && Stream.ofNullable(polled.now().nodes().get(paused.master()))
-                                .noneMatch(status -> status.obstacles().contains(WriteObstacle.PAUSED))));
+                        && !polled.now().isPaused(paused.master())));
+        evidence.polled.filter(any -> evidence.wantsAdvice).ifPresent(polled -> correctForHandover(findings, polled));
         correctForRefusingMasters(findings, evidence);
         evidence.polled
                 .filter(polled -> hasUnexplainedRefusal(findings, polled))
@@ -150,6 +149,18 @@ public final class HealthRules {
                                 .filter(evidence.sentinels::haveReplaced)
                                 .isPresent()
                 ? new ServiceFinding.DiskRefused(disk.node(), false)
+                : finding);
+    }
+
+    /** Two masters are no split brain while one is paused, or before the probe for that has answered. */
+    private static void correctForHandover(List<Finding> findings, HealthEvidence.Polled polled) {
+        findings.replaceAll(finding -> finding instanceof ReplicationFinding.SplitMasters(var masters)
+                        && (SplitBrain.mayBeHandover(masters, polled.now(), polled.timeline())
+                                || masters.stream()
+                                                .filter(master -> !polled.now().isPaused(master))
+                                                .count()
+                                        < 2)
+                ? new ReplicationFinding.SeveralMasters(masters)
                 : finding);
     }
 

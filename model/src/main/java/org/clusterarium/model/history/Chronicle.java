@@ -221,6 +221,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                         .filter(fact -> fact instanceof IncidentFact.MasterFailed
                                 || fact instanceof IncidentFact.ReplicaFailed
                                 || fact instanceof IncidentFact.SentinelSilent
+                                || fact instanceof IncidentFact.LoginRefused
                                 || fact instanceof IncidentFact.NoAnswer)
                         .anyMatch(fact -> change.fromMicros() - POLL_LAG_MICROS <= fact.timeMicros()
                                 && fact.timeMicros() <= change.toMicros() + POLL_LAG_MICROS);

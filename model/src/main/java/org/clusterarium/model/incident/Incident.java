@@ -127,7 +127,7 @@ public record Incident(
                 .findFirst();
     }
 
-    /** The longest time in which no server answered, in microseconds. Empty unless it is over and was longer than {@link #refusalMicros}, so that it is the main fact. */
+    /** The longest time in which no server answered, in microseconds. Empty unless it is the main fact: it is over, and no outage is longer or better proven. */
     public OptionalLong longerSilenceMicros() {
         return longerSilence().stream().mapToLong(Incident::closedMicros).findFirst();
     }
@@ -140,7 +140,15 @@ public record Incident(
         return facts.stream()
                 .filter(fact -> fact instanceof IncidentFact.NoAnswer
                         && closedMicros(fact) > refusalMicros().orElse(hasOtherOutage ? Long.MAX_VALUE : 0))
+                .filter(fact -> refusalMicros().isEmpty() || endsWithFailure(fact))
                 .max(Comparator.comparingLong(Incident::closedMicros));
+    }
+
+    /** Whether a restart or an outage was found at the end of a silence. Otherwise only the network of this program may have failed. */
+    private boolean endsWithFailure(IncidentFact silence) {
+        return Stream.concat(refusals(), facts.stream().filter(IncidentFact.Restarted.class::isInstance))
+                .anyMatch(fact -> fact.timeMicros() >= silence.timeMicros()
+                        && fact.timeMicros() <= silence.timeMicros() + closedMicros(silence) + Episode.SETTLE_MICROS);
     }
 
     /** The length of a fact that is over; else 0. */

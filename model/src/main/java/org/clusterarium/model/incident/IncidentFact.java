@@ -67,6 +67,10 @@ public sealed interface IncidentFact {
     @WireName("SentinelSilent")
     record SentinelSilent(long timeMicros, NodeId sentinel, OptionalLong untilMicros) implements Lasting {}
 
+    /** A server ran, but refused the login of this program, as after a change of the password. */
+    @WireName("LoginRefused")
+    record LoginRefused(long timeMicros, NodeId node, OptionalLong untilMicros) implements Lasting {}
+
     /** Nodes reported {@code cluster_state:fail}. */
     @WireName("ClusterDown")
     record ClusterDown(long timeMicros, OptionalLong untilMicros) implements Lasting {}

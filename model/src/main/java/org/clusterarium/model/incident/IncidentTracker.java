@@ -55,6 +55,7 @@ public final class IncidentTracker {
     private final class Watch {
         private NodeSymptoms nodes = new NodeSymptoms(this::add);
         private SentinelSymptoms sentinels = new SentinelSymptoms(this::add);
+        private LoginSymptoms logins = new LoginSymptoms(this::add);
         private final AnswerTimes answers = new AnswerTimes();
         private final AnswerTimes reports = new AnswerTimes();
         /** Present during the first poll, and the first after a gap. */
@@ -84,6 +85,7 @@ public final class IncidentTracker {
             if (open.isEmpty()) {
                 nodes = nodes.afterGap();
                 sentinels = new SentinelSymptoms(this::add);
+                logins = new LoginSymptoms(this::add);
                 noAnswer = Optional.empty();
                 findings.ifPresent(known -> known.restart(now.timeMicros()));
             }
@@ -128,6 +130,7 @@ public final class IncidentTracker {
                 findings.orElseThrow().noteAnswersSince(answers.earliestMicros(), reports.earliestMicros());
                 findings.orElseThrow().note(health, hasLoss, isOperating, nowMicros, changeMicros);
             }
+            logins.note(now, changeMicros);
             last = now;
             wasServing =
                     !now.hasNoAnswer() && health.state() != HealthState.OUTAGE && health.state() != HealthState.UNKNOWN;

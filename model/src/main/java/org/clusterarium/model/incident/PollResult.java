@@ -91,8 +91,11 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
                 .isPresent();
     }
 
-    /** Whether the node has stopped answering this program. */
+    /** Whether the node has stopped answering this program. One that refuses the login still answers. */
     boolean isSilent(ClusterNode node) {
+        if (snapshot.refusesLogin(node.id())) {
+            return false;
+        }
         NodeStatus status = snapshot.nodes().get(node.id());
         int nodes = snapshot.nodes().size();
         long timeout = (isReportedDown(node) ? HALF_A_POLL_MICROS : HANGING_MICROS)

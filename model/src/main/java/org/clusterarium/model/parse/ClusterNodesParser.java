@@ -157,8 +157,20 @@ public final class ClusterNodesParser {
             if (at < 0) {
                 return new AddressField(port == 0 ? new NodeAddress(host, 0, 0) : NodeAddress.of(host, port), hostname);
             }
+            int clientPort = port == 0 ? tlsPort(field, parts) : port;
             return new AddressField(
-                    new NodeAddress(host, port, field.port("bus port", ports.substring(at + 1))), hostname);
+                    new NodeAddress(host, clientPort, field.port("bus port", ports.substring(at + 1))), hostname);
+        }
+
+        /** From 7.2 on, nodes.conf has port 0 for a node that only speaks TLS. Returns 0 without the auxiliary field. */
+        private static int tlsPort(FieldReader field, String[] parts) {
+            String name = "tls-port=";
+            for (String part : parts) {
+                if (part.startsWith(name)) {
+                    return field.port("TLS port", part.substring(name.length()));
+                }
+            }
+            return 0;
         }
     }
 

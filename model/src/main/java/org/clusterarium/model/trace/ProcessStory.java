@@ -15,6 +15,9 @@ final class ProcessStory {
     /** An event can be earlier than the poll that shows it, and a kill earlier than the end of the process. */
     static final long NEAR_MICROS = 3_000_000;
 
+    /** A silence is dated at the last answer, and the question to a server that hangs takes seconds to fail. */
+    private static final long SILENCE_MICROS = 10_000_000;
+
     private ProcessStory() {}
 
     /** The step about a process that no fault has killed: it ended on a full disk, or it was a master and was shut down. */
@@ -83,6 +86,14 @@ final class ProcessStory {
             case TraceEvent.Answering it -> !it.answers();
             default -> false;
         };
+    }
+
+    /** Whether a server fell silent together with all others. The fault may then be between this program and the servers, which go on as before. */
+    static boolean mayBeOwnNetwork(TraceEvent event, Timeline timeline) {
+        return event instanceof TraceEvent.Answering
+                && timeline.snapshots(event.timeMicros(), event.timeMicros() + SILENCE_MICROS).stream()
+                        .anyMatch(poll -> !poll.nodes().isEmpty()
+                                && poll.nodes().keySet().stream().noneMatch(poll::answers));
     }
 
     /** Whether the first poll from a moment on finds a host of a lab off or paused. It may have stopped before the story began. */

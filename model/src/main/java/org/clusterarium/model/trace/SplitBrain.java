@@ -21,6 +21,8 @@ public final class SplitBrain {
     private static final long POLL_MICROS = 3_000_000;
 
     private static final long HANDOVER_MICROS = 1_000_000;
+    /** The probe for a pause has answered within this time after a promotion. */
+    private static final long PROBE_MICROS = 2_000_000;
 
     /** A chosen margin. The answers of one poll come at different moments, so it can show two masters that never existed together. */
     private static final long ROUND_MICROS = 100_000;
@@ -31,6 +33,16 @@ public final class SplitBrain {
     public static boolean isAmong(List<NodeId> masters, DeploymentSnapshot shown, Timeline timeline) {
         return unwatchedPromotions(shown, timeline)
                 .anyMatch(promoted -> masters.containsAll(List.of(promoted.node(), promoted.formerMaster())));
+    }
+
+    /** Whether one of these masters was the replica of another a moment ago, under Sentinels. A planned failover has then paused the old one, which only a probe shows. */
+    public static boolean mayBeHandover(List<NodeId> masters, DeploymentSnapshot shown, Timeline timeline) {
+        ClusterTopology before =
+                timeline.snapshotAt(shown.timeMicros() - PROBE_MICROS).topology();
+        return !shown.sentinels().isEmpty()
+                && masters.stream()
+                        .flatMap(master -> before.node(master).flatMap(ClusterNode::masterId).stream())
+                        .anyMatch(masters::contains);
     }
 
     /** The latest promotion after which both masters still take writes, and no cluster or Sentinel will end that. */
@@ -64,6 +76,10 @@ public final class SplitBrain {
                         .filter(poll -> poll.timeMicros() - event.timeMicros()
                                 <= (poll.sentinels().isEmpty() ? ROUND_MICROS : HANDOVER_MICROS))
                         .anyMatch(poll -> hasHandedOver(former, poll))) {
+            return Optional.empty();
+        }
+        if (event instanceof TraceEvent.Promoted
+                && polls.stream().anyMatch(poll -> !poll.sentinels().isEmpty() && poll.isPaused(former))) {
             return Optional.empty();
         }
         // With a cluster or Sentinels, require two polls in a row. The first ones may have begun before the event.

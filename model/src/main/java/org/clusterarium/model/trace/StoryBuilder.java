@@ -117,7 +117,7 @@ final class StoryBuilder {
             case Promoted promoted -> onPromoted(promoted);
             default -> elections.accept(event, this::addOnce);
         }
-        if (ProcessStory.takesNodesAway(event)) {
+        if (ProcessStory.takesNodesAway(event) && !ProcessStory.mayBeOwnNetwork(event, timeline)) {
             addFailoverBlockers(event);
         }
         addAllReturned(event);

@@ -8,6 +8,7 @@ import static org.clusterarium.model.Sample.R1;
 import static org.clusterarium.model.Sample.R2;
 import static org.clusterarium.model.Sample.R3;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -60,6 +62,7 @@ class IncidentTrackerTest {
     private Set<NodeId> dead = Set.of();
     private Set<NodeId> unlinked = Set.of();
     private Set<NodeId> hanging = Set.of();
+    private Set<NodeId> refusingLogin = Set.of();
     private List<Finding> findings = List.of();
     private SentinelReports sentinels = SentinelReports.EMPTY;
     private long offset;
@@ -89,7 +92,7 @@ class IncidentTrackerTest {
     }
 
     private NodeStatus status(NodeId id) {
-        boolean lives = !dead.contains(id);
+        boolean lives = !dead.contains(id) && !refusingLogin.contains(id);
         if (lives && !hanging.contains(id)) {
             answered.put(id, now);
         }
@@ -107,8 +110,20 @@ class IncidentTrackerTest {
                 lives && !unlinked.contains(id),
                 "",
                 false,
-                Set.of(),
+                refusingLogin.contains(id) ? Set.of(WriteObstacle.LOGIN) : Set.of(),
                 runIds.getOrDefault(id, ""));
+    }
+
+    @Test
+    void aMasterThatRefusesTheLoginHasNotFailed() {
+        poll(20);
+        refusingLogin = Set.of(M1);
+        long start = poll(60);
+        refusingLogin = Set.of();
+        long end = poll(60);
+
+        assertThat(only().worst()).isEqualTo(HealthState.UNKNOWN);
+        assertThat(only().facts()).containsExactly(new IncidentFact.LoginRefused(start, M1, OptionalLong.of(end)));
     }
 
     private void flag(NodeId id) {
@@ -1377,6 +1392,21 @@ class IncidentTrackerTest {
         Incident emptied =
                 new Incident(0, OptionalLong.empty(), HealthState.OUTAGE, List.of(risk, silence, loss), Map.of());
         assertThat(emptied.markMicros()).containsExactly(47 * second, 25 * second);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 80"})
+    void aLongerSilenceReplacesAProvenOutageOnlyIfItsServersHaveRestarted(boolean hasRestarted, long headlineSeconds) {
+        List<IncidentFact> facts = new ArrayList<>(List.of(
+                new IncidentFact.MasterFailed(0, M1),
+                new IncidentFact.WritesRefused(0, 5_461, OptionalLong.of(7 * SECOND)),
+                new IncidentFact.NoAnswer(80 * SECOND, OptionalLong.of(90 * SECOND))));
+        if (hasRestarted) {
+            facts.add(new IncidentFact.Restarted(90 * SECOND, R1));
+        }
+
+        assertThat(new Incident(0, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of()).headlineMicros())
+                .isEqualTo(headlineSeconds * SECOND);
     }
 
     @Test

@@ -14,6 +14,8 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.AnnouncedHost;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replies of Valkey 8.1.1 and 9.1.2 about a Redis 8.0.6 node in the same cluster. */
 class AnnouncedHostTest {
@@ -94,5 +96,15 @@ class AnnouncedHostTest {
 
     private static NodeReply text(String word) {
         return NodeReply.Text.of(word);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 7005", "6379, 6379"})
+    void aNodeWithoutAPlainPortHasItsTlsPort(int plainPort, int clientPort) {
+        String line = "a".repeat(40) + " 10.0.0.5:" + plainPort + "@17005,,tls-port=7005,shard-id=" + "b".repeat(40)
+                + " master - 0 0 1 connected";
+
+        assertThat(ClusterNodesParser.parse(line).nodes().getFirst().address().port())
+                .isEqualTo(clientPort);
     }
 }

@@ -215,6 +215,21 @@ class FailoverStoryTest {
     }
 
     @Test
+    void theSilenceOfAllServersSaysNothingAboutTheirMajority() {
+        long cut = KILL + 20_000_000;
+        DeploymentSnapshot last = withLinks(cut + 1_000_000, true);
+        Map<NodeId, NodeStatus> silent = new HashMap<>(last.nodes());
+        silent.replaceAll((id, status) -> status.silent(ProcessState.UNKNOWN));
+        silent.keySet().forEach(node -> timeline.append(new TraceEvent.Answering(cut, node, false)));
+        timeline.append(last.withNodes(silent));
+
+        assertThat(story(Long.MAX_VALUE).steps())
+                .extracting(StoryStep::kind)
+                .contains(StoryKind.SILENT)
+                .doesNotContain(NO_MAJORITY, NO_REPLICA);
+    }
+
+    @Test
     void aSignLongAfterTheFailureBelongsToTheSameOutage() {
         RecordedTimeline real = new RecordedTimeline();
         real.append(Sample.snapshot(500_000, Sample.healthy()));

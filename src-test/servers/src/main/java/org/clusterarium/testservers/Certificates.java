@@ -37,7 +37,7 @@ public final class Certificates {
                 "-out",
                 "ca.crt");
         for (String name : names) {
-            certificates.sign(name);
+            certificates.sign(name, 2);
         }
         return certificates;
     }
@@ -52,7 +52,8 @@ public final class Certificates {
         return folder.resolve(name + ".key").toString();
     }
 
-    private void sign(String name) {
+    /** Makes or replaces the certificate for a name; it has expired if the number of days is negative. */
+    public void sign(String name, int days) {
         try {
             Files.writeString(folder.resolve(name + ".ext"), "subjectAltName=DNS:" + name + "\n");
         } catch (IOException e) {
@@ -82,7 +83,7 @@ public final class Certificates {
                 "ca.key",
                 "-CAcreateserial",
                 "-days",
-                "2",
+                Integer.toString(days),
                 "-extfile",
                 name + ".ext",
                 "-out",

@@ -277,7 +277,7 @@ public final class IncidentWords {
 
     private static String recoveryKey(Incident incident, HealthState state) {
         if (incident.endMicros().isEmpty()) {
-            return "RECOVERED.outage";
+            return incident.worst() == HealthState.OUTAGE ? "RECOVERED.outage" : "RECOVERED.unsure";
         } else if (incident.hasLostKeys()) {
             return "RECOVERED.keysLost";
         } else if (state == HealthState.HEALTHY) {
@@ -372,6 +372,7 @@ public final class IncidentWords {
                 span(f.slots() == 0 ? "writes" : "slots", incident, whole(f, incident), quantities.count(f.slots()));
             case IncidentFact.WithoutReplica f -> span("alone", incident, f, name.apply(f.master()));
             case IncidentFact.SentinelSilent f -> span("sentinel", incident, f, name.apply(f.sentinel()));
+            case IncidentFact.LoginRefused f -> span("login", incident, f, name.apply(f.node()));
             case IncidentFact.ClusterDown f -> span("clusterDown", incident, f, "");
             case IncidentFact.NoAnswer f -> span("noAnswer", incident, f, "");
             case IncidentFact.NewFinding f ->

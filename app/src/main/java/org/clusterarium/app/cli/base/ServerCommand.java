@@ -96,7 +96,7 @@ public abstract class ServerCommand extends BaseCommand {
             paramLabel = "NAME",
             defaultValue = "",
             description =
-                    "Server name (SNI) that must be in the certificates. Needed if members announce IP addresses that are not in them.")
+                    "Server name (SNI). A certificate must have this name or the address. Needed if members announce IP addresses that are not in them.")
     private String serverName = "";
 
     @Option(

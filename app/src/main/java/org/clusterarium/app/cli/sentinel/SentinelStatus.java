@@ -45,7 +45,10 @@ final class SentinelStatus {
             }
         }
         if (reports.masterNames().isEmpty()) {
-            console.println("The Sentinels watch no master yet.");
+            console.println(
+                    reports.answering().isEmpty()
+                            ? "No Sentinel answers here, so it is not known what they watch."
+                            : "The Sentinels watch no master yet.");
         }
     }
 

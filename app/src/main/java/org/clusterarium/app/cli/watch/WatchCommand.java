@@ -37,6 +37,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Fleet;
 import org.clusterarium.model.health.Notification;
@@ -267,7 +268,7 @@ public final class WatchCommand extends ServerCommand {
         String name = settings.name();
         Optional<NodeSecret> servers = NodeSecret.given(settings.user(), secrets.of(name, SecretsFile.SERVERS));
         Optional<NodeSecret> sentinels =
-                NodeSecret.given(request.sentinels().user(), secrets.of(name, SecretsFile.SENTINELS));
+                NodeSecret.given(environment.sentinelUser(request), secrets.of(name, SecretsFile.SENTINELS));
         Optional<char[]> ssh =
                 secrets.of(name, SecretsFile.SSH).filter(given -> settings.ssh().enabled());
         RemoteSession session = Sessions.watch(
@@ -318,12 +319,16 @@ public final class WatchCommand extends ServerCommand {
 
     private String reason(DeploymentStatus status) {
         String reason = health.reason(status.verdict(), NodeNames.of(status.snapshot()));
-        return !reason.isEmpty() || status.state() != HealthState.UNKNOWN
+        return status.state() != HealthState.UNKNOWN
                 ? reason
                 : Objects.requireNonNull(sessions.get(status.name())).troubles().stream()
+                        // the health knows only that servers do not answer
+                        .filter(trouble -> reason.isEmpty()
+                                || trouble.kind().isLoginFailure()
+                                || trouble.kind() == TroubleKind.SSH_FAILED)
                         .findFirst()
                         .map(new TroubleWords(Locale.ENGLISH)::what)
-                        .orElse("");
+                        .orElse(reason);
     }
 
     private void printLine(String text) {

@@ -85,10 +85,9 @@ public final class FailureText {
     /** Recognises the alerts with which a server refuses a wrong or missing client certificate (RFC 8446, 6.2). */
     private static TroubleKind kindOfTlsFailure(SSLException failure) {
         String text = Failures.message(failure).toLowerCase(Locale.ROOT);
-        boolean isAboutClientCertificate = text.contains("certificate_required")
-                || text.contains("bad_certificate")
+        boolean isAboutClientCertificate = text.contains("certificate")
                 || text.contains("unknown_ca")
-                || text.contains("certificate_unknown")
+                || text.contains("decrypt_error")
                 || text.contains("handshake_failure");
         return text.contains("received fatal alert") && isAboutClientCertificate
                 ? TroubleKind.TLS_CLIENT_CERTIFICATE

@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -25,18 +27,26 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.sshd.client.SshClient;
+import org.apache.sshd.client.channel.ChannelDirectTcpip;
 import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
+import org.apache.sshd.client.future.OpenFuture;
 import org.apache.sshd.client.keyverifier.KnownHostsServerKeyVerifier;
 import org.apache.sshd.client.keyverifier.RejectAllServerKeyVerifier;
 import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.common.SshConstants;
+import org.apache.sshd.common.channel.Channel;
+import org.apache.sshd.common.channel.ChannelListener;
+import org.apache.sshd.common.channel.exception.SshChannelOpenException;
 import org.apache.sshd.common.config.keys.FilePasswordProvider;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
+import org.apache.sshd.common.forward.TcpipClientChannel;
 import org.apache.sshd.common.keyprovider.FileKeyPairProvider;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
 import org.apache.sshd.core.CoreModuleProperties;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
@@ -61,6 +71,9 @@ public final class SshTunnel implements Tunnel {
     private final SshClient client = SshClient.setUpDefaultClient();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, InetSocketAddress> forwarded = new ConcurrentHashMap<>();
+    /** The nodes to which the SSH server has connected at its last attempt. */
+    private final Set<SshdSocketAddress> reached = ConcurrentHashMap.newKeySet();
+
     private volatile Optional<TroubleException> hostKeyRejection = Optional.empty();
     private @Nullable ClientSession session;
     private boolean closed;
@@ -87,6 +100,15 @@ public final class SshTunnel implements Tunnel {
             client.setKeyIdentityProvider(keys);
         }
         CoreModuleProperties.HEARTBEAT_INTERVAL.set(client, HEARTBEAT);
+        client.addChannelListener(new ChannelListener() {
+            @Override
+            public void channelStateChanged(Channel channel, String hint) {
+                // the library calls channelOpenFailure only for its own errors, not for a refusal by the server
+                if (channel instanceof TcpipClientChannel forwarding && "SSH_MSG_CHANNEL_OPEN_FAILURE".equals(hint)) {
+                    reached.remove(forwarding.getTunnelExit());
+                }
+            }
+        });
     }
 
     private static Path knownHosts(SshSettings settings) {
@@ -132,18 +154,17 @@ public final class SshTunnel implements Tunnel {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return open(node);
+                        InetSocketAddress entrance = open(node);
+                        requireReached(new SshdSocketAddress(node.host(), node.port()));
+                        return entrance;
                     } catch (TroubleException e) {
-                        throw new java.util.concurrent.CompletionException(e);
+                        throw new CompletionException(e);
                     }
                 },
                 threads);
     }
 
     private synchronized InetSocketAddress open(NodeAddress node) throws TroubleException {
-        if (closed) {
-            throw new TroubleException(TroubleKind.SSH_FAILED, "the tunnel was closed");
-        }
         ClientSession open = session();
         InetSocketAddress known = forwarded.get(node.hostAndPort());
         if (known != null) {
@@ -160,7 +181,42 @@ public final class SshTunnel implements Tunnel {
         }
     }
 
-    private ClientSession session() throws TroubleException {
+    /** A forwarded port accepts a connection and then closes it if the node is down. Only the reply of the SSH server tells why. */
+    private void requireReached(SshdSocketAddress node) throws TroubleException {
+        if (reached.contains(node)) {
+            return;
+        }
+        ClientSession open = session();
+        try (ChannelDirectTcpip probe = open.createDirectTcpipChannel(new SshdSocketAddress(LOOPBACK, 0), node)) {
+            OpenFuture opening = probe.open();
+            if (!opening.await(GatewayLimits.REMOTE.connectTimeout())) {
+                throw new TroubleException(TroubleKind.TIMED_OUT, "no connection in time");
+            } else if (!opening.isOpened()) {
+                throw forwardingTrouble(opening.getException());
+            }
+            reached.add(node);
+        } catch (TroubleException trouble) {
+            throw trouble;
+        } catch (IOException e) {
+            throw new TroubleException(TroubleKind.SSH_FAILED, Failures.message(e));
+        }
+    }
+
+    /** RFC 4254, 5.1 has one code for all failures to connect, so only the text tells that nothing listens. */
+    private static TroubleException forwardingTrouble(Throwable failure) {
+        String text = Failures.message(failure);
+        if (failure instanceof SshChannelOpenException refusal
+                && refusal.getReasonCode() == SshConstants.SSH_OPEN_CONNECT_FAILED) {
+            return new TroubleException(
+                    text.contains("refused") ? TroubleKind.REFUSED : TroubleKind.SSH_NO_CONNECTION, text);
+        }
+        return new TroubleException(TroubleKind.SSH_FAILED, text);
+    }
+
+    private synchronized ClientSession session() throws TroubleException {
+        if (closed) {
+            throw new TroubleException(TroubleKind.SSH_FAILED, "the tunnel was closed");
+        }
         ClientSession open = session;
         if (open == null || !open.isOpen() || !open.isAuthenticated()) {
             forwarded.clear();
@@ -177,10 +233,7 @@ public final class SshTunnel implements Tunnel {
      */
     public void copy(String file, OutputStream sink) throws IOException {
         ByteArrayOutputStream errorOutput = new ByteArrayOutputStream();
-        ClientSession open;
-        synchronized (this) {
-            open = session();
-        }
+        ClientSession open = session();
         try (ChannelExec channel = open.createExecChannel("cat '" + file.replace("'", "'\\''") + "'")) {
             channel.setOut(sink);
             channel.setErr(errorOutput);

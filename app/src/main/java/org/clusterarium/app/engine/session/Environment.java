@@ -91,7 +91,8 @@ public record Environment(
                 saved.addressMap().with(given.addressMap().entries()),
                 saved.lastKnown(),
                 saved.suppression(),
-                saved.listing());
+                saved.listing(),
+                saved.sentinelUser());
     }
 
     /** The host of a server, as the unit that fails together. The hosts of a lab may share an IP address. */
@@ -172,10 +173,17 @@ public record Environment(
     /** The login of Sentinels that have one of their own; empty if none was given. */
     public Optional<NodeSecret> sentinelSecret(ConnectionRequest request) throws IOException {
         return NodeSecret.given(
-                request.sentinels().user(),
+                sentinelUser(request),
                 givenPassword(request.sentinels().passwordFile(), false, SENTINEL_PASSWORD_VARIABLE)
                         .or(() -> request.saved()
                                 .flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SENTINELS))));
+    }
+
+    /** The user of Sentinels that the request names, or else that of its saved connection; empty for their default user. */
+    public String sentinelUser(ConnectionRequest request) {
+        return request.sentinels().user().isEmpty()
+                ? settings(request).sentinelUser()
+                : request.sentinels().user();
     }
 
     private Optional<char[]> password(ConnectionRequest request) throws IOException {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.clusterarium.app.engine.connect.ClientCertificate;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
@@ -26,7 +27,10 @@ record NoAnswerText(
 
     /** Returns one line for each trouble, and hints about the options that would help. Can block for one command. */
     String of(SentinelReports sentinels, List<Trouble> troubles) {
-        List<String> lines = new ArrayList<>(troubles.stream().map(words).toList());
+        List<String> lines = new ArrayList<>(troubles.stream()
+                .map(trouble -> ClientCertificate.explain(trouble, settings.tls()))
+                .map(words)
+                .toList());
         if (!sentinels.isEmpty()) {
             String masters = sentinels.describeMasters();
             lines.addFirst(words.apply(new Trouble(settings.seeds().get(0), TroubleKind.SENTINEL, masters, 0)));
@@ -45,6 +49,11 @@ record NoAnswerText(
             lines.add("The password comes from " + Environment.PASSWORD_VARIABLE
                     + ", --askpass or --pass-file; that of Sentinels from " + Environment.SENTINEL_PASSWORD_VARIABLE
                     + ".");
+        }
+        if (!settings.user().isEmpty()
+                && !isPasswordMissing
+                && troubles.stream().anyMatch(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD)) {
+            lines.add("If this is a Sentinel, its user comes from --sentinel-user.");
         }
         if (troubles.stream().anyMatch(trouble -> trouble.kind() == TroubleKind.TLS_WRONG_NAME)) {
             lines.add("--sni gives the name in the certificate; --tls-skip-name-check accepts any name.");

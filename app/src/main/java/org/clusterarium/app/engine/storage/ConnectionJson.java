@@ -35,6 +35,7 @@ record ConnectionJson(
         String name,
         ConnectionLabel label,
         String user,
+        @JsonInclude(NON_EMPTY) String sentinelUser,
         List<NodeAddress> seeds,
         Tls tls,
         Ssh ssh,
@@ -67,6 +68,7 @@ record ConnectionJson(
                 saved.name(),
                 saved.label(),
                 saved.user(),
+                saved.sentinelUser(),
                 saved.seeds(),
                 new Tls(
                         tls.enabled(),
@@ -107,7 +109,8 @@ record ConnectionJson(
                         new Listing(
                                 one.path("group").asText(""),
                                 one.path("connects").asBoolean(true),
-                                new HistorySource(one.path("history").asText("")))));
+                                new HistorySource(one.path("history").asText(""))),
+                        one.path("sentinelUser").asText("")));
             }
         }
         return connections;

@@ -57,4 +57,24 @@ class CertificateNamesTest {
                     .isEqualTo(2);
         }
     }
+
+    @Test
+    void anExpiredClientCertificateIsNamed() {
+        Certificates made = Certificates.in(folder, "localhost", "client");
+        try (RedisProcess server = RedisProcess.startEncrypted(made, "localhost")) {
+            Commands commands = new Commands(folder);
+            made.sign("client", -1);
+
+            assertThat(info(
+                            commands,
+                            made,
+                            "ca",
+                            "localhost:" + server.address().port()))
+                    .isOne();
+
+            assertThat(commands.said())
+                    .contains("the client certificate expired at")
+                    .doesNotContain("turn TLS on");
+        }
+    }
 }

@@ -17,6 +17,7 @@ import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceW
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
+import org.apache.sshd.server.forward.RejectAllForwardingFilter;
 import org.apache.sshd.server.shell.ProcessShellCommandFactory;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.monitor.remote.ConnectionTester;
@@ -66,6 +67,12 @@ public class SshTunnelTest {
                         () -> session.latest().timeMicros() > before + 1_000_000
                                 && reachable(session) == 2
                                 && !server.getActiveSessions().isEmpty());
+
+                cluster.server(1).kill();
+                Await.until(
+                        "the dead node is named as the cause",
+                        () -> session.troubles().stream()
+                                .anyMatch(trouble -> trouble.kind() == TroubleKind.SSH_NO_CONNECTION));
             }
         }
     }
@@ -88,7 +95,9 @@ public class SshTunnelTest {
             assertThat(trouble(1, known, "sesame")).isEqualTo(TroubleKind.SSH_FAILED);
             assertThat(trouble(server.getPort(), known, "sesame"))
                     .as("logged in, but nobody listens behind the tunnel")
-                    .isEqualTo(TroubleKind.LOST);
+                    .isEqualTo(TroubleKind.SSH_NO_CONNECTION);
+            server.setForwardingFilter(RejectAllForwardingFilter.INSTANCE);
+            assertThat(trouble(server.getPort(), known, "sesame")).isEqualTo(TroubleKind.SSH_FAILED);
         }
     }
 

@@ -46,6 +46,7 @@ class SettingsFileTest {
                                     new NodeAddress("172.17.0.2", 6379, 0),
                                     new NodeAddress("localhost", 6380, 0)))),
                             List.of(new NodeAddress("localhost", 6380, 0)))
+                    .withSentinelUser("eve")
                     .withSuppression(AlarmSuppression.NONE
                             .accepting("OneHost", "a test system")
                             .withWorkUntil(1_700_000_000_000_000L))));
@@ -69,7 +70,7 @@ class SettingsFileTest {
         assertThat(Json.MAPPER.readTree(file.toFile())).isEqualTo(Json.MAPPER.readTree("""
                 {"theme": "light", "language": "zh-CN", "reduceMotion": true, "zoomPercent": 150, "width": 1000.0, "height": 700.0,
                  "maximized": true, "lastDeployment": "lab",
-                 "connections": [{"name": "shop", "label": "PROD", "user": "ann", "seeds": ["[::1]:7000", "db.example:6379"],
+                 "connections": [{"name": "shop", "label": "PROD", "user": "ann", "sentinelUser": "eve", "seeds": ["[::1]:7000", "db.example:6379"],
                    "tls": {"enabled": true, "ca": "ca.crt", "certificate": "c.crt", "key": "c.key", "serverName": "db.example", "verification": "CHAIN"},
                    "ssh": {"host": "jump", "port": 2222, "user": "bob", "key": "id", "knownHosts": "known"},
                    "addressMap": [{"announced": "172.17.0.2:6379", "reachable": "localhost:6380", "node": "%s"}],

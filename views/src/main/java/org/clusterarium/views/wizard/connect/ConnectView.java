@@ -129,6 +129,7 @@ public final class ConnectView extends StackPane {
         detail(more, form.choice("label", ConnectionLabel.values(), viewModel.label()));
         detail(more, form.text("group", new TextField(), viewModel.group()));
         detail(more, form.text("user", new TextField(), viewModel.user()));
+        detail(more, form.text("sentinelUser", new TextField(), viewModel.sentinelUser()));
         detail(more, form.text("sentinelPassword", new PasswordField(), viewModel.sentinelPassword()));
         showWhile(more, form.check("tls", viewModel.tls()));
         ObservableValue<Boolean> tls = more.and(viewModel.tls());

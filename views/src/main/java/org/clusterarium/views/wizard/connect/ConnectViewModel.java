@@ -48,6 +48,7 @@ public final class ConnectViewModel {
     private final StringProperty seeds = new SimpleStringProperty("");
     private final StringProperty user = new SimpleStringProperty("");
     private final StringProperty password = new SimpleStringProperty("");
+    private final StringProperty sentinelUser = new SimpleStringProperty("");
     private final StringProperty sentinelPassword = new SimpleStringProperty("");
     private final BooleanProperty tls = new SimpleBooleanProperty();
     private final StringProperty caFile = new SimpleStringProperty("");
@@ -274,6 +275,7 @@ public final class ConnectViewModel {
                         sshSettings(),
                         AddressMapText.parse(addressMap.get(), knownAddresses, texts),
                         lastKnown(parsed.seeds()))
+                .withSentinelUser(sentinelUser.get().strip())
                 .with(new Listing(group.get().strip(), true, historySource()));
     }
 
@@ -333,6 +335,7 @@ public final class ConnectViewModel {
         label.set(settings.label());
         seeds.set(settings.seeds().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(" ")));
         user.set(settings.user());
+        sentinelUser.set(settings.sentinelUser());
         password.set("");
         sentinelPassword.set("");
         tls.set(settings.tls().enabled());
@@ -406,6 +409,10 @@ public final class ConnectViewModel {
 
     public StringProperty user() {
         return user;
+    }
+
+    public StringProperty sentinelUser() {
+        return sentinelUser;
     }
 
     public StringProperty password() {

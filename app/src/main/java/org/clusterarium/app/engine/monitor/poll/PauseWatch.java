@@ -15,13 +15,14 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.investigate.CommandStatistics;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
  * Adds {@link WriteObstacle#PAUSED} to the snapshots. Most servers do not report CLIENT PAUSE WRITE, so a master is probed when there is a sign of it: clients begin to
- * wait, or its count of CLIENT PAUSE commands changes. Each master is probed on its own, because a survey waits for the slowest server. Thread-safe; no method blocks.
+ * wait, its count of CLIENT PAUSE commands changes, or a second master appears. Each master is probed on its own, because a survey waits for the slowest server. Thread-safe; no method blocks.
  */
 final class PauseWatch implements CommandCounts.Reader {
 
@@ -65,6 +66,10 @@ final class PauseWatch implements CommandCounts.Reader {
                 .filter(master -> polled.answers(master.id()))
                 .toList();
         masters.keySet().retainAll(answering.stream().map(ClusterNode::id).collect(Collectors.toSet()));
+        // outside a cluster, a planned failover pauses the old master before there is a second one
+        if (!polled.topology().has(Capability.SLOTS) && answering.size() > masters.size()) {
+            masters.values().forEach(master -> master.hasSign = true);
+        }
         long now = polled.timeMicros();
         for (ClusterNode node : answering) {
             NodeStatus status = Objects.requireNonNull(polled.nodes().get(node.id()));

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.ClientCertificate;
 import org.clusterarium.app.engine.connect.ExchangeListener;
 import org.clusterarium.app.engine.connect.ExchangeListener.Listeners;
 import org.clusterarium.app.engine.connect.GatewayOptions;
@@ -193,7 +194,7 @@ public final class ConnectionTester {
                 .orElseGet(() -> diagnoseSeed(seed));
         return tlsMismatch(seed, known.kind())
                 .map(kind -> new Trouble(seed, kind, known.detail(), known.sinceMicros()))
-                .orElse(known);
+                .orElseGet(() -> ClientCertificate.explain(known, settings.tls()));
     }
 
     /** Probes for a TLS mismatch, because a timeout or a closed connection may mean that only one side speaks TLS. */
@@ -205,12 +206,7 @@ public final class ConnectionTester {
         if (encrypted
                 && (kind == TroubleKind.LOST || kind == TroubleKind.NO_ANSWER || kind == TroubleKind.TLS_FAILED)) {
             return probe(
-                            seed,
-                            endpoint -> ProtocolProbe.speaksPlain(endpoint, PROBE_TIMEOUT),
-                            TroubleKind.TLS_NOT_SPOKEN)
-                    // since TLS 1.3, a client learns only after its own handshake that the server requires a
-                    // certificate
-                    .or(() -> Optional.of(kind == TroubleKind.LOST ? TroubleKind.TLS_CLIENT_CERTIFICATE : kind));
+                    seed, endpoint -> ProtocolProbe.speaksPlain(endpoint, PROBE_TIMEOUT), TroubleKind.TLS_NOT_SPOKEN);
         }
         return Optional.empty();
     }

@@ -110,6 +110,29 @@ class WatchedOutagesTest {
     }
 
     @Test
+    void aPausedMasterBesideItsSuccessorIsASplitBrainOnlyAfterItsPause() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                RemoteSession session = open(pair.server(0))) {
+            NodeId old = AddressId.of(pair.server(0).address());
+            Await.until(
+                    "both answer",
+                    () -> session.latest().answers(AddressId.of(pair.server(1).address())));
+            pair.send(0, "CLIENT", "PAUSE", "600000", "WRITE");
+            pair.send(1, "REPLICAOF", "NO", "ONE");
+            Await.until(
+                    "there are two masters, and one is paused",
+                    () -> session.latest().topology().masters().size() == 2
+                            && session.latest().isPaused(old));
+
+            assertThat(findings(session)).noneMatch(ReplicationFinding.SplitMasters.class::isInstance);
+
+            pair.send(0, "CLIENT", "UNPAUSE");
+            Await.until("the pause has ended", () -> !session.latest().isPaused(old));
+            assertThat(findings(session)).anyMatch(ReplicationFinding.SplitMasters.class::isInstance);
+        }
+    }
+
+    @Test
     void aWritePauseThatInfoDoesNotShowReachesTheSnapshots() {
         try (RedisProcess server = RedisProcess.start();
                 RemoteSession session = open(server)) {

@@ -1,0 +1,41 @@
+package org.clusterarium.app.engine.connect;
+
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Optional;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+
+/** Explains a first connection that a TLS server has closed. Since TLS 1.3, a client learns only after its own handshake that its certificate was refused, and often not why. */
+public final class ClientCertificate {
+    private ClientCertificate() {}
+
+    /** Returns the trouble as one of the client certificate, with its date of expiry if that has passed; unchanged if it has another cause. Reads the file. */
+    public static Trouble explain(Trouble trouble, TlsSettings tls) {
+        if (!tls.enabled()
+                || trouble.kind() != TroubleKind.LOST && trouble.kind() != TroubleKind.TLS_CLIENT_CERTIFICATE) {
+            return trouble;
+        }
+        String detail = expiry(tls.certificateFile())
+                .filter(Instant.now()::isAfter)
+                .map(end -> "the client certificate expired at " + end)
+                .orElse(trouble.detail());
+        return new Trouble(trouble.node(), TroubleKind.TLS_CLIENT_CERTIFICATE, detail, trouble.sinceMicros());
+    }
+
+    private static Optional<Instant> expiry(String file) {
+        try (InputStream pem = new FileInputStream(file)) {
+            X509Certificate certificate =
+                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem);
+            return Optional.of(certificate.getNotAfter().toInstant());
+        } catch (IOException | CertificateException noCertificate) {
+            return Optional.empty();
+        }
+    }
+}
