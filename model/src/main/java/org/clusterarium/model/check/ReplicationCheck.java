@@ -137,7 +137,7 @@ public final class ReplicationCheck {
     }
 
     /** The masters that share a replication id with another master, and so were once a master and its replica. */
-    static List<NodeId> split(List<NodeId> masters, Map<NodeId, ServerState> facts) {
+    public static List<NodeId> split(List<NodeId> masters, Map<NodeId, ServerState> facts) {
         List<NodeId> writable = masters.stream()
                 .filter(one -> Collections.disjoint(
                         facts.getOrDefault(one, ServerState.UNKNOWN).obstacles(), WriteObstacle.PROVEN))

@@ -89,6 +89,15 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
             return this == PASSWORD_NEEDED || this == WRONG_PASSWORD || this == PASSWORD_NOT_WANTED;
         }
 
+        /** Whether a login, a certificate or the tunnel keeps this program out. The server may serve its clients as before. */
+        public boolean isOfAccess() {
+            return switch (this) {
+                case TLS_UNTRUSTED, TLS_WRONG_NAME, TLS_EXPIRED, TLS_CLIENT_CERTIFICATE, TLS_FILE -> true;
+                case SSH_HOST_UNKNOWN, SSH_HOST_CHANGED, SSH_HOST_REVOKED, SSH_LOGIN, SSH_FAILED -> true;
+                default -> isLoginFailure();
+            };
+        }
+
         /** The kind of an error reply ({@code server.c}, {@code acl.c}, {@code networking.c}). */
         public static TroubleKind ofError(String message) {
             if (message.startsWith("NOAUTH")

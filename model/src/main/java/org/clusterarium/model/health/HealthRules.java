@@ -76,7 +76,12 @@ public final class HealthRules {
                 .filter(any -> evidence.wantsAdvice)
                 .ifPresent(polled -> findings.removeIf(finding -> finding instanceof ServiceFinding.ClientsPaused paused
                         && !polled.now().isPaused(paused.master())));
-        evidence.polled.filter(any -> evidence.wantsAdvice).ifPresent(polled -> correctForHandover(findings, polled));
+        evidence.polled
+                .filter(any -> evidence.wantsAdvice)
+                .ifPresent(polled -> findings.replaceAll(new SplitEvidence(polled, evidence.servers)::corrected));
+        evidence.polled.ifPresent(polled ->
+                findings.removeIf(finding -> finding instanceof SentinelFinding.MasterDown down
+                        && isNewerThanSurvey(down.server(), polled, evidence)));
         correctForRefusingMasters(findings, evidence);
         evidence.polled
                 .filter(polled -> hasUnexplainedRefusal(findings, polled))
@@ -152,16 +157,12 @@ public final class HealthRules {
                 : finding);
     }
 
-    /** Two masters are no split brain while one is paused, or before the probe for that has answered. */
-    private static void correctForHandover(List<Finding> findings, HealthEvidence.Polled polled) {
-        findings.replaceAll(finding -> finding instanceof ReplicationFinding.SplitMasters(var masters)
-                        && (SplitBrain.mayBeHandover(masters, polled.now(), polled.timeline())
-                                || masters.stream()
-                                                .filter(master -> !polled.now().isPaused(master))
-                                                .count()
-                                        < 2)
-                ? new ReplicationFinding.SeveralMasters(masters)
-                : finding);
+    /** Whether a server answers the polls that the survey has not heard of. A Sentinel that has just begun to watch it has had no answer yet. */
+    private static boolean isNewerThanSurvey(NodeId server, HealthEvidence.Polled polled, HealthEvidence evidence) {
+        return polled.now().answers(server)
+                && evidence.servers.stream()
+                        .flatMap(survey -> survey.views().stream())
+                        .allMatch(view -> view.topology().node(server).isEmpty());
     }
 
     /** Whether a lab's client has been refused for a while, and no other finding says so. */

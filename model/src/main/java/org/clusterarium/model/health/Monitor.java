@@ -200,7 +200,7 @@ public final class Monitor {
     private long pauseMicros(DeploymentSnapshot now, HealthState state, boolean isAttended) {
         if (!judge.isUpToDate(now)) {
             return MIN_PAUSE_MICROS;
-        } else if (isMigrating()) {
+        } else if (failure.isPresent() || isMigrating()) {
             return TROUBLE_PAUSE_MICROS;
         } else if (state != HealthState.OUTAGE
                 && anyServer(facts -> facts.logins().isReadOnly())) {

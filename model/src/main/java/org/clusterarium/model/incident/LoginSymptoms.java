@@ -7,7 +7,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
-/** Finds the servers that refuse the login of this program. They may serve their clients as before, but nobody would see their failure. */
+/** Finds the servers that refuse the login of this program. They may serve their clients as before, but this program cannot read their state. */
 final class LoginSymptoms {
     private final Consumer<Symptom> report;
     private final Map<NodeId, Symptom> refusing = new HashMap<>();

@@ -35,6 +35,11 @@ public record AclEntry(String name, List<AclRules> selectors) {
         return has("on");
     }
 
+    /** Whether the user may run every command on every key. */
+    public boolean isUnrestricted() {
+        return has("~*") && selectors.getFirst().commands().equals(List.of("+@all"));
+    }
+
     /** Whether any password is accepted. */
     public boolean needsNoPassword() {
         return has("nopass");

@@ -197,7 +197,7 @@ public enum PlanObstacle {
             "Node {0} has keys in database {1}, but node {2} does not have this database. Start {2} with cluster-databases above {1} first"),
     FEWER_DATABASES(
             "Node {0} has {1} databases, and its master {2} would have {3}. A replica stops when it gets a key of a database that it does not have. Start it with the same number"),
-    KEYS_TOO_NEW("Keys of {0} ({1}) cannot move to {2} ({3}), which cannot read their format. Upgrade it first"),
+    KEYS_TOO_NEW("Keys of {0} ({1}) cannot move to {2} ({3}), because it cannot read their format"),
     LACKS_REPLICAS(
             "Node {0} refuses every write, so no key can move there. Its min-replicas-to-write needs a replica that is up to date. Bring one back, or set min-replicas-to-write to 0 there"),
     CANNOT_SAVE(

@@ -2,6 +2,7 @@ package org.clusterarium.model.trace;
 
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
@@ -88,12 +89,18 @@ final class ProcessStory {
         };
     }
 
-    /** Whether a server fell silent together with all others. The fault may then be between this program and the servers, which go on as before. */
+    /** Whether an event comes with a silence of all real servers. The fault may then be between this program and the servers, which go on as before. */
     static boolean mayBeOwnNetwork(TraceEvent event, Timeline timeline) {
-        return event instanceof TraceEvent.Answering
-                && timeline.snapshots(event.timeMicros(), event.timeMicros() + SILENCE_MICROS).stream()
-                        .anyMatch(poll -> !poll.nodes().isEmpty()
-                                && poll.nodes().keySet().stream().noneMatch(poll::answers));
+        long time = event.timeMicros();
+        return Stream.concat(
+                        Stream.of(timeline.snapshotAt(time - NEAR_MICROS)),
+                        timeline.snapshots(time - NEAR_MICROS, time + SILENCE_MICROS).stream())
+                .map(poll -> poll.nodes().values())
+                .anyMatch(all -> !all.isEmpty()
+                        && all.stream()
+                                .allMatch(status -> !status.reachable()
+                                        && status.asOfMicros() > 0
+                                        && status.process() == ProcessState.UNKNOWN));
     }
 
     /** Whether the first poll from a moment on finds a host of a lab off or paused. It may have stopped before the story began. */

@@ -109,7 +109,8 @@ final class StoryBuilder {
             case Suspected suspicion -> onSuspected(suspicion);
             case Failed verdict -> onFailed(verdict);
             case ClusterStateChanged change -> onClusterStateChanged(change);
-            case CoverageChanged change -> onCoverageChanged(change);
+            case CoverageChanged change
+            when !ProcessStory.mayBeOwnNetwork(change, timeline) -> onCoverageChanged(change);
             case BecameReplica change -> onBecameReplica(change);
             case Synchronised synchronised -> onSynchronised(synchronised);
             case TraceEvent.SentinelPublished published -> onSentinelEvent(published);

@@ -215,18 +215,20 @@ class FailoverStoryTest {
     }
 
     @Test
-    void theSilenceOfAllServersSaysNothingAboutTheirMajority() {
+    void theSilenceOfAllServersSaysNothingAboutTheirMajorityOrTheirSlots() {
         long cut = KILL + 20_000_000;
         DeploymentSnapshot last = withLinks(cut + 1_000_000, true);
         Map<NodeId, NodeStatus> silent = new HashMap<>(last.nodes());
         silent.replaceAll((id, status) -> status.silent(ProcessState.UNKNOWN));
         silent.keySet().forEach(node -> timeline.append(new TraceEvent.Answering(cut, node, false)));
+        timeline.append(new TraceEvent.CoverageChanged(cut, 0));
         timeline.append(last.withNodes(silent));
 
         assertThat(story(Long.MAX_VALUE).steps())
+                .filteredOn(step -> step.timeMicros() >= cut)
                 .extracting(StoryStep::kind)
                 .contains(StoryKind.SILENT)
-                .doesNotContain(NO_MAJORITY, NO_REPLICA);
+                .doesNotContain(NO_MAJORITY, NO_REPLICA, SLOTS_LOST);
     }
 
     @Test

@@ -45,7 +45,8 @@ class PackagedLibrariesTest {
     void aServerIsReachedWithTlsThroughAnSshTunnel() throws Exception {
         Certificates made = Certificates.in(home, "localhost", "client");
         KeyPair key = KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256);
-        try (OutputStream file = Files.newOutputStream(home.resolve("id"))) {
+        try (OutputStream file = Files.newOutputStream(
+                Files.createDirectory(home.resolve(".ssh")).resolve("id_ed25519"))) {
             OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(key, "test", null, file);
         }
         try (RedisProcess server = RedisProcess.startEncrypted(made, "localhost");
@@ -59,8 +60,7 @@ class PackagedLibrariesTest {
                     "--cacert=" + made.certificate("ca"),
                     "--cert=" + made.certificate("client"),
                     "--key=" + made.key("client"),
-                    "--ssh=ann@127.0.0.1:" + jumpHost.getPort(),
-                    "--ssh-key=" + home.resolve("id")));
+                    "--ssh=ann@127.0.0.1:" + jumpHost.getPort()));
 
             assertThat(output).contains(":" + server.address().port());
         }
@@ -75,7 +75,7 @@ class PackagedLibrariesTest {
         server.setForwardingFilter(AcceptAllForwardingFilter.INSTANCE);
         server.start();
         Files.writeString(
-                Files.createDirectory(home.resolve(".ssh")).resolve("known_hosts"),
+                home.resolve(".ssh/known_hosts"),
                 "[127.0.0.1]:" + server.getPort() + " " + PublicKeyEntry.toString(key.getPublic()) + "\n");
         return server;
     }

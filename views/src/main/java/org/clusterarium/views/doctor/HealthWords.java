@@ -21,7 +21,6 @@ import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
-import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
@@ -115,11 +114,13 @@ public final class HealthWords {
                 || finding instanceof SentinelFinding.MajorityLost;
     }
 
-    /** The reason for the deployment's current state. A refused login is reported as such, not as servers that do not reply. */
+    /** The reason for the deployment's current state. A refused login or certificate, or a failed tunnel, is reported as such, not as servers that do not reply. */
     public String reason(HealthVerdict verdict, NodeNames names, Optional<Deployment> present) {
         return present.filter(any -> verdict.health().state() == HealthState.UNKNOWN)
                 .flatMap(Deployment::remote)
-                .flatMap(RemoteConnection::loginTrouble)
+                .flatMap(remote -> remote.troubles().stream()
+                        .filter(trouble -> trouble.kind().isOfAccess())
+                        .findFirst())
                 .map(new TroubleWords(texts.locale())::what)
                 .orElseGet(() -> reason(verdict, names));
     }

@@ -174,6 +174,8 @@ public final class HistoryView extends StackPane {
     }
 
     private void show(Optional<Review> review) {
+        // before the first answer, it is not known that there are none
+        incidents.getPlaceholder().setVisible(review.isPresent());
         incidents.show(review.map(Review::chronicle).map(ChronicleEntry::of).orElse(List.of()));
         List<Named<Optional<Metric>>> figures = new ArrayList<>();
         Stream.of(Metric.values()).forEach(metric -> figures.add(new Named<>(words.name(metric), Optional.of(metric))));

@@ -63,7 +63,7 @@ final class PeriodBar extends FlowPane {
                 isLive ? LIVE : viewModel.choice().get().span().map(Span::name).orElse(""));
         isShowing = true;
         day.setValue(Times.wholeDay(viewModel.period(), words.zone())
-                .filter(any -> !isLive)
+                .filter(any -> !isLive && viewModel.choice().get().span().isEmpty())
                 .orElse(null));
         isShowing = false;
     }

@@ -25,6 +25,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.HashSlot;
@@ -187,8 +188,9 @@ public final class SlotMapView extends StackPane implements FrameView {
         canvas.setVisible(ownership.isKnown());
         Parts.show(
                 coverage,
-                // show the coverage only when it is incomplete
+                // show the coverage only when it is known to be incomplete
                 ownership.isKnown()
+                        && !SnapshotCheck.isSilent(viewModel.moment().snapshot().get())
                         && ownership.served() < HashSlot.COUNT
                         && getWidth()
                                 >= MIN_WIDTH_FOR_COVERAGE * canvas.palette().zoom());

@@ -114,7 +114,8 @@ public final class EditKeyCommand extends KeyCommand {
                                 : " --database " + done.key().database()) + " " + undoOption);
         console.printResult(() -> new Document(true, done.key().name(), text, undo), () -> {
             console.println(text);
-            undo.ifPresent(command -> console.println("To undo it, run: " + command));
+            undo.ifPresent(
+                    command -> console.println("To undo it, run with the same options for the connection: " + command));
         });
         return 0;
     }

@@ -125,6 +125,10 @@ public final class KeysReportCommand extends ServerCommand {
     }
 
     private static KeyReport earlier(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new IOException("--since needs a file, but " + file
+                    + " is a folder. For a backup, first save its report: keys report FOLDER --json");
+        }
         KeyReading old = new KeyReading((name, bytes, size) -> {});
         old.read(file);
         KeyInventory read = old.result();
@@ -172,7 +176,11 @@ public final class KeysReportCommand extends ServerCommand {
         origin = Optional.of(picture).filter(cluster -> cluster.topology().has(Capability.SLOTS));
 
         Set<NodeId> named = new HashSet<>();
-        request.seeds().forEach(seed -> named.add(session.node(seed.hostAndPort(), picture.topology())));
+        for (NodeAddress seed : request.seeds()) {
+            if (!session.isSentinel(seed)) {
+                named.add(session.node(seed.hostAndPort(), picture.topology()));
+            }
+        }
         ShardReaders shards = ShardReaders.of(picture, named);
         List<String> unread = shards.unread().stream()
                 .map(master -> master.address().hostAndPort())

@@ -37,7 +37,6 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Fleet;
 import org.clusterarium.model.health.Notification;
@@ -266,9 +265,10 @@ public final class WatchCommand extends ServerCommand {
         }
         ConnectionSettings settings = withMembers(environment.settings(request), history);
         String name = settings.name();
-        Optional<NodeSecret> servers = NodeSecret.given(settings.user(), secrets.of(name, SecretsFile.SERVERS));
-        Optional<NodeSecret> sentinels =
-                NodeSecret.given(environment.sentinelUser(request), secrets.of(name, SecretsFile.SENTINELS));
+        Optional<NodeSecret> servers =
+                secrets.of(name, SecretsFile.SERVERS).map(password -> NodeSecret.of(settings.user(), password));
+        Optional<NodeSecret> sentinels = secrets.of(name, SecretsFile.SENTINELS)
+                .map(password -> NodeSecret.of(environment.sentinelUser(request), password));
         Optional<char[]> ssh =
                 secrets.of(name, SecretsFile.SSH).filter(given -> settings.ssh().enabled());
         RemoteSession session = Sessions.watch(
@@ -323,9 +323,7 @@ public final class WatchCommand extends ServerCommand {
                 ? reason
                 : Objects.requireNonNull(sessions.get(status.name())).troubles().stream()
                         // the health knows only that servers do not answer
-                        .filter(trouble -> reason.isEmpty()
-                                || trouble.kind().isLoginFailure()
-                                || trouble.kind() == TroubleKind.SSH_FAILED)
+                        .filter(trouble -> reason.isEmpty() || trouble.kind().isOfAccess())
                         .findFirst()
                         .map(new TroubleWords(Locale.ENGLISH)::what)
                         .orElse(reason);

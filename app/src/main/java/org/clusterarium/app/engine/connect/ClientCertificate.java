@@ -18,15 +18,27 @@ public final class ClientCertificate {
 
     /** Returns the trouble as one of the client certificate, with its date of expiry if that has passed; unchanged if it has another cause. Reads the file. */
     public static Trouble explain(Trouble trouble, TlsSettings tls) {
+        return explain(trouble, tls, expiryText(tls));
+    }
+
+    /** @param expiry the result of {@link #expiryText} */
+    public static Trouble explain(Trouble trouble, TlsSettings tls, Optional<String> expiry) {
         if (!tls.enabled()
                 || trouble.kind() != TroubleKind.LOST && trouble.kind() != TroubleKind.TLS_CLIENT_CERTIFICATE) {
             return trouble;
         }
-        String detail = expiry(tls.certificateFile())
+        return new Trouble(
+                trouble.node(),
+                TroubleKind.TLS_CLIENT_CERTIFICATE,
+                expiry.orElse(trouble.detail()),
+                trouble.sinceMicros());
+    }
+
+    /** Says when the client certificate has expired; empty if it has not, or there is none. Reads the file. */
+    public static Optional<String> expiryText(TlsSettings tls) {
+        return expiry(tls.certificateFile())
                 .filter(Instant.now()::isAfter)
-                .map(end -> "the client certificate expired at " + end)
-                .orElse(trouble.detail());
-        return new Trouble(trouble.node(), TroubleKind.TLS_CLIENT_CERTIFICATE, detail, trouble.sinceMicros());
+                .map(end -> "the client certificate expired at " + end);
     }
 
     private static Optional<Instant> expiry(String file) {

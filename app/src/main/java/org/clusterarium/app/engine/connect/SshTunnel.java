@@ -31,6 +31,8 @@ import org.apache.sshd.client.channel.ChannelDirectTcpip;
 import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
+import org.apache.sshd.client.config.keys.ClientIdentityLoader;
+import org.apache.sshd.client.config.keys.DefaultClientIdentitiesWatcher;
 import org.apache.sshd.client.future.OpenFuture;
 import org.apache.sshd.client.keyverifier.KnownHostsServerKeyVerifier;
 import org.apache.sshd.client.keyverifier.RejectAllServerKeyVerifier;
@@ -98,6 +100,11 @@ public final class SshTunnel implements Tunnel {
             keys.setPasswordFinder(
                     FilePasswordProvider.of(password.get().map(String::new).orElse("")));
             client.setKeyIdentityProvider(keys);
+        } else {
+            // not strict: the library would silently skip the keys in a folder that others may list, which OpenSSH
+            // allows
+            client.setKeyIdentityProvider(new DefaultClientIdentitiesWatcher(
+                    ClientIdentityLoader.DEFAULT, client.getFilePasswordProvider(), false));
         }
         CoreModuleProperties.HEARTBEAT_INTERVAL.set(client, HEARTBEAT);
         client.addChannelListener(new ChannelListener() {
@@ -187,8 +194,10 @@ public final class SshTunnel implements Tunnel {
             return;
         }
         ClientSession open = session();
-        try (ChannelDirectTcpip probe = open.createDirectTcpipChannel(new SshdSocketAddress(LOOPBACK, 0), node)) {
-            OpenFuture opening = probe.open();
+        try {
+            ChannelDirectTcpip probe = open.createDirectTcpipChannel(new SshdSocketAddress(LOOPBACK, 0), node);
+            // only a graceful close tells the SSH server to end its connection to the node
+            OpenFuture opening = probe.open().addListener(opened -> probe.close(false));
             if (!opening.await(GatewayLimits.REMOTE.connectTimeout())) {
                 throw new TroubleException(TroubleKind.TIMED_OUT, "no connection in time");
             } else if (!opening.isOpened()) {

@@ -12,6 +12,8 @@ import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
@@ -205,15 +207,23 @@ public final class CollectorHistory implements History {
                     .toCompletableFuture()
                     .join();
         } catch (CompletionException | RejectedExecutionException e) {
-            throw new IOException("SSH to " + source.ssh().host() + " failed: " + Failures.message(e), e);
+            boolean isPortClosed = Failures.cause(e) instanceof TroubleException trouble
+                    && (trouble.kind() == TroubleKind.REFUSED || trouble.kind() == TroubleKind.SSH_NO_CONNECTION);
+            throw isPortClosed
+                    ? noCollector(port, e)
+                    : new IOException("SSH to " + source.ssh().host() + " failed: " + Failures.message(e), e);
         }
         try {
             return Http.post("http://127.0.0.1:" + endpoint.getPort() + PATH, "text/plain", question);
         } catch (IOException e) {
-            throw new IOException(
-                    "No collector answers on port " + port + " of "
-                            + source.ssh().host() + ". Start clusterarium watch there.",
-                    e);
+            throw noCollector(port, e);
         }
+    }
+
+    private IOException noCollector(int port, Exception cause) {
+        return new IOException(
+                "No collector answers on port " + port + " of " + source.ssh().host()
+                        + ". Start clusterarium watch there.",
+                cause);
     }
 }

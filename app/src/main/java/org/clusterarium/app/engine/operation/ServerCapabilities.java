@@ -23,6 +23,7 @@ import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationState.MoveConcurrency;
 import org.clusterarium.model.operation.ServerTask;
+import org.clusterarium.model.parse.AclEntry;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion.Product;
@@ -69,7 +70,7 @@ public final class ServerCapabilities {
     private final Set<NodeId> withOpenSlots;
     private final Set<Route> relayRoutes;
     private final PeerPorts ports;
-    /** Per target, the slots that must not use atomic migration: it has failed for them, or the target's replicas are too old. */
+    /** Per target, the slots that must not use atomic migration: it has failed for them, the target's replicas are too old, or a source lacks rights there. */
     private final Map<NodeId, SlotSet> nonAtomicSlots = new TreeMap<>();
 
     private ServerCapabilities(
@@ -136,6 +137,10 @@ public final class ServerCapabilities {
                 .map(Route::target)
                 .distinct()
                 .forEach(target -> asked.findNonAtomicSlots(context.gateway(), addresses, target, replicas));
+        routes.stream()
+                .filter(route -> asked.migrationCommands(route.target()).contains("MIGRATESLOTS"))
+                .filter(route -> mayRefuseImport(context.gateway(), addresses, route))
+                .forEach(route -> asked.nonAtomicSlots.put(route.target(), SlotSet.ALL));
         TransferChecks checks = new TransferChecks(asked, context.gateway(), addresses, now);
         steps.forEach(step -> checks.requireFeasible(step, asked.ports));
         routes.forEach(route -> checks.requireKeys(route, plan.kind(), replicas));
@@ -158,6 +163,17 @@ public final class ServerCapabilities {
                             ? SlotSet.ALL
                             : failedImports(gateway, addresses.addressOf(target)));
         }
+    }
+
+    /** The target of CLUSTER MIGRATESLOTS runs all writes as the {@code masteruser} of the source. Such a user usually has only the rights of a replica. */
+    private static boolean mayRefuseImport(ClusterGateway gateway, NodeRoutes addresses, Route route) {
+        NodeReply setting =
+                gateway.ask(addresses.addressOf(route.source()), NodeCommand.of("CONFIG", "GET", "masteruser"));
+        String user = ServerQuery.settings(List.of(setting)).getOrDefault("masteruser", "");
+        return !user.isEmpty()
+                && AclEntry.allOf(gateway.ask(addresses.addressOf(route.target()), NodeCommand.of("ACL", "LIST")))
+                        .stream()
+                        .noneMatch(entry -> entry.name().equals(user) && entry.isUnrestricted());
     }
 
     /** Slots that a server could not take by CLUSTER MIGRATESLOTS: see {@link ServerTask#isUnreadable}. */

@@ -81,6 +81,12 @@ public record Session(
         return watching.watching(answers);
     }
 
+    /** Whether a Sentinel answers at this address, under any of its names. Blocks. */
+    public boolean isSentinel(NodeAddress address) {
+        return !sentinels().isEmpty()
+                && gateway.forPolling().ask(address, NodeCommand.of("SENTINEL", "MASTERS")) instanceof NodeReply.Array;
+    }
+
     /** Asks the same nodes and Sentinels once more. */
     public Session refresh() {
         if (!watching.known().isEmpty()) {

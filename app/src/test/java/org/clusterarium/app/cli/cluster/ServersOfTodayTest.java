@@ -124,6 +124,22 @@ class ServersOfTodayTest {
     }
 
     @Test
+    void slotsMoveAlthoughTheUserOfReplicasMayNotImportThem() {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.VALKEY_9, 2, 0)) {
+            cluster.everywhere("ACL", "SETUSER", "copier", "on", ">sesame", "+psync", "+replconf", "+ping");
+            cluster.everywhere("CONFIG", "SET", "masteruser", "copier", "masterauth", "sesame");
+            cluster.send(1, "SET", "key", "in slot 12539");
+            String first = cluster.addresses().get(0).hostAndPort();
+
+            assertThat(commands.execute("cluster", "reshard", first, "--slot-ranges", "12539", "--to", first, "--yes"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(cluster.server(0).ask("GET", "key")).isEqualTo("in slot 12539");
+        }
+    }
+
+    @Test
     void keysThatCannotBeReadAreNotSentAtAll() {
         try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 1, 0);
                 RedisProcess source = RedisProcess.start(TestServer.VALKEY_9)) {
@@ -132,7 +148,11 @@ class ServersOfTodayTest {
                             "cluster", "import", cluster.addresses().get(0).hostAndPort(), "--from", from, "--dry-run"))
                     .isEqualTo(1);
             assertThat(commands.err())
-                    .contains("Keys of " + from + " (Valkey 9", "Redis 8", "cannot read their format");
+                    .contains(
+                            "Keys of " + from + " (Valkey 9",
+                            "Redis 8",
+                            "cannot read their format",
+                            "clusterarium migrate");
         }
     }
 

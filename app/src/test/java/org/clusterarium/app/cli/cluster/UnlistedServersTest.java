@@ -56,7 +56,7 @@ class UnlistedServersTest {
             commands.execute("cluster", "check", name(seed));
             assertThat(commands.said())
                     .contains("Replica " + name(newer) + " is not connected")
-                    .doesNotContain("know nothing of each other", "There is no master");
+                    .doesNotContain("are masters at the same time", "There is no master");
         }
 
         String replicate = "cluster replicate %1$s %2$s --master-id %1$s --yes".formatted(name(promoted), name(newer));

@@ -77,7 +77,7 @@ class KeyCommandTest {
 
     /** Runs the command that the last one has named. */
     private void undo() {
-        String line = commands.out().replaceAll("(?s).*To undo it, run: clusterarium ", "");
+        String line = commands.out().replaceAll("(?s).*To undo it, run[^:]*: clusterarium ", "");
         run((line.strip() + " --yes").replace("'", "").split(" "));
     }
 

@@ -259,4 +259,16 @@ class KeysCommandTest {
             assertThat(byName(json().path("prefixes"))).containsKey(name);
         }
     }
+
+    @Test
+    void theAddressOfASentinelIsEnough() {
+        try (TestDeployment pair =
+                TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1)) {
+            String sentinel = pair.sentinels().getFirst().address().hostAndPort();
+
+            assertThat(commands.execute("keys", "report", "--from", sentinel))
+                    .as(commands.said())
+                    .isZero();
+        }
+    }
 }

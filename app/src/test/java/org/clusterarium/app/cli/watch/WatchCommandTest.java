@@ -115,6 +115,28 @@ class WatchCommandTest {
     }
 
     @Test
+    void aUserGetsThePasswordOfTheEnvironmentAndARefusedLoginIsNamed() throws InterruptedException {
+        try (RedisProcess server = RedisProcess.start()) {
+            server.send("ACL", "SETUSER", "ann", "on", ">sesame", "~*", "&*", "+@all");
+            commands.set("REDISCLI_AUTH", "sesame");
+            Thread thread = Thread.ofPlatform()
+                    .start(() -> commands.execute(
+                            "watch", "orders=" + server.address().hostAndPort(), "--user=ann", "--listen=off"));
+            try {
+                Await.until(commands::said, () -> commands.out().contains("orders: At risk."));
+
+                server.send("ACL", "SETUSER", "ann", "resetpass", ">other");
+                server.send("CLIENT", "KILL", "USER", "ann");
+
+                Await.until(commands::said, () -> commands.out().contains("does not accept"));
+            } finally {
+                thread.interrupt();
+                thread.join();
+            }
+        }
+    }
+
+    @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no POSIX permissions")
     void secretsThatOthersCanReadOrThatAreMisspelledAreRefusedWithoutBeingRepeated() throws IOException {
         assertThat(commands.execute(

@@ -59,6 +59,9 @@ public class SshTunnelTest {
                     Audits.inTemporaryFolder(settings))) {
                 Await.until("both nodes answer", () -> reachable(session) == 2);
                 assertThat(server.getActiveSessions()).hasSize(1);
+                Await.until(
+                        "no connection stays unused",
+                        () -> !cluster.server(0).ask("CLIENT", "LIST").contains("cmd=NULL"));
 
                 server.getActiveSessions().forEach(open -> open.close(true));
                 long before = session.latest().timeMicros();

@@ -4,15 +4,19 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.ClientCertificate;
 import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
 import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeLocations;
@@ -29,6 +33,7 @@ final class RemoteAssembler {
     private final ProviderReplicas providerReplicas;
     private final ForgottenMembers forgotten = new ForgottenMembers();
     private final FormerMasters formerMasters = new FormerMasters();
+    private final UnwatchedGroups unwatched = new UnwatchedGroups();
     private final RemovedServers removed = new RemovedServers();
     /** Replicas that answer, but that their master does not list. */
     private final Set<NodeAddress> unlisted = ConcurrentHashMap.newKeySet();
@@ -40,18 +45,26 @@ final class RemoteAssembler {
     private volatile AddressMap saved;
     private final Consumer<AddressMap> onRoutesChanged;
     private final Set<NodeAddress> seeds;
+    private final List<NodeAddress> typedSeeds;
     private final Set<NodeId> members = new HashSet<>();
     private volatile AddressMap known;
+    private final TlsSettings tls;
+    /** Present while no server answers and the client certificate has expired. */
+    private volatile Optional<String> certificateExpiry = Optional.empty();
 
     /**
-     * @param seeds addresses whose replies always count
+     * @param settings the replies of its seeds and last known servers always count
      * @param gateway gets each changed address map
      */
-    RemoteAssembler(Collection<NodeAddress> seeds, AddressMap saved, ServerGateway gateway, NodeTroubles troubles) {
+    RemoteAssembler(ConnectionSettings settings, ServerGateway gateway, NodeTroubles troubles) {
         this.providerReplicas = new ProviderReplicas(gateway.forPolling());
         this.troubles = troubles;
-        this.seeds = seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toCollection(LinkedHashSet::new));
-        this.saved = saved;
+        this.tls = settings.tls();
+        this.seeds = settings.known().stream()
+                .map(NodeAddress::withoutBus)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        this.typedSeeds = settings.seeds().stream().map(NodeAddress::withoutBus).toList();
+        this.saved = settings.addressMap();
         this.known = saved;
         this.onRoutesChanged = gateway::routes;
     }
@@ -75,8 +88,10 @@ final class RemoteAssembler {
 
     /** Returns the addresses to poll: the {@link #servers}, and former masters, which become members again when they answer. */
     List<NodeAddress> toPoll(SentinelReports sentinels) {
-        Stream<NodeAddress> masters =
-                formerMasters.update(sentinels).stream().map(known::reachable).filter(master -> !removed.isAt(master));
+        Stream<NodeAddress> masters = formerMasters.update(sentinels).stream()
+                .filter(master -> !unwatched.all().contains(master))
+                .map(known::reachable)
+                .filter(master -> !removed.isAt(master));
         return Stream.concat(servers(sentinels).stream(), masters).distinct().toList();
     }
 
@@ -108,6 +123,7 @@ final class RemoteAssembler {
     }
 
     List<NodeObservation> complete(List<NodeObservation> answers, SentinelReports sentinels) {
+        certificateExpiry = answers.isEmpty() ? ClientCertificate.expiryText(tls) : Optional.empty();
         if (answers.isEmpty()) {
             return answers;
         }
@@ -118,6 +134,8 @@ final class RemoteAssembler {
         List<NodeObservation> own =
                 withoutLoneNodes(MemberViews.withoutStrangers(removed.filter(answers), seeds, members));
         forgotten.update(own, sentinels);
+        unwatched.update(
+                sentinels, server -> typedSeeds.contains(known.reachable(server).withoutBus()));
         replication.confirm(sentinels.servers());
         replication.hide(removed.all());
         List<NodeObservation> seen = replication.assembleWithout(own, nonMembers());
@@ -126,6 +144,12 @@ final class RemoteAssembler {
     }
 
     private List<NodeObservation> withoutLoneNodes(List<NodeObservation> answers) {
+        // without an answer of a member, such a node would pass for the whole cluster
+        if (answers.stream()
+                .allMatch(answer -> answer.view().nodes().size() == 1
+                        && leftCluster.contains(answer.address().withoutBus()))) {
+            return List.of();
+        }
         List<NodeObservation> kept = MemberViews.withoutRemoved(answers);
         Set<NodeAddress> keptAt = kept.stream().map(NodeObservation::address).collect(Collectors.toSet());
         for (NodeObservation answer : answers) {
@@ -138,22 +162,27 @@ final class RemoteAssembler {
         return kept;
     }
 
-    /** Whether this reachable address leads to a server that the user has removed, or to a node that has left its cluster. */
+    /** Whether this reachable address leads to a server that the user has removed, also from the Sentinels, or to a node that has left its cluster. */
     boolean hasLeft(NodeAddress address) {
-        return removed.isAt(address) || leftCluster.contains(address.withoutBus());
+        return removed.isAt(address)
+                || leftCluster.contains(address.withoutBus())
+                || unwatched.all().contains(known.announced(address).withoutBus());
     }
 
     private List<NodeAddress> nonMembers() {
-        return Stream.concat(providerReplicas.all().stream(), forgotten.all().stream())
+        return Stream.of(providerReplicas.all(), forgotten.all(), unwatched.all())
+                .<NodeAddress>flatMap(Collection::stream)
                 .toList();
     }
 
     /** Why members do not answer. */
     List<Trouble> troubles() {
         List<NodeAddress> others = nonMembers();
+        Optional<String> expiry = certificateExpiry;
         return troubles.now().stream()
                 .filter(trouble -> !removed.isAt(trouble.node()))
                 .filter(trouble -> others.stream().noneMatch(replica -> isAt(trouble, replica)))
+                .map(trouble -> expiry.isPresent() ? ClientCertificate.explain(trouble, tls, expiry) : trouble)
                 .toList();
     }
 

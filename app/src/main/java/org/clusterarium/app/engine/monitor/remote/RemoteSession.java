@@ -112,7 +112,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         this.settings = settings;
         this.gateway = gateway;
         this.listeners = listeners;
-        this.assembler = new RemoteAssembler(settings.known(), settings.addressMap(), gateway, listeners.troubles());
+        this.assembler = new RemoteAssembler(settings, gateway, listeners.troubles());
         RecordedTimeline timeline = new RecordedTimeline();
         GossipRecorder witness = new GossipRecorder(timeline, this::linksOf);
         this.watch = new SentinelWatch(

@@ -12,6 +12,7 @@ import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -62,12 +63,14 @@ public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions>
         for (NodeAddress target : targets) {
             KeyFormat reader = formats.getOrDefault(target, UNKNOWN);
             if (reader.cannotRead(writer, RdbVersions::acceptsKeysOf)) {
-                throw new RefusedException(
+                Reason why = Reason.of(
                         PlanObstacle.KEYS_TOO_NEW,
                         source.hostAndPort(),
                         writer.name(),
                         target.hostAndPort(),
                         reader.name());
+                throw new RefusedException(
+                        why.text() + ". Try clusterarium migrate, which also copies between versions.", why);
             }
         }
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class RemoteSessionTest {
     @Test
-    void aSeedThatHasLeftItsClusterIsNotRemembered() {
+    void aSeedThatHasLeftItsClusterIsNeitherRememberedNorTakenForIt() {
         try (TestDeployment cluster = TestDeployment.cluster(1, 2)) {
             NodeAddress seed = cluster.server(2).address().withoutBus();
             try (RemoteSession session = open(ConnectionSettings.to("test", List.of(seed)), SecretSupplier.NONE)) {
@@ -45,6 +45,11 @@ class RemoteSessionTest {
                         "the members are the seeds",
                         () -> session.settingsToRemember().seeds().size() == 2);
                 assertThat(session.settingsToRemember().seeds()).doesNotContain(seed);
+
+                cluster.server(0).kill();
+                cluster.server(1).kill();
+                Await.until("no member answers", () -> reachable(session) == 0);
+                assertThat(session.latest().topology().nodes()).hasSize(2);
             }
         }
     }

@@ -28,6 +28,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -85,7 +86,10 @@ class WatchedOutagesTest {
     }
 
     static RemoteSession watch(RedisProcess seed, Path journals) {
-        ConnectionSettings settings = ConnectionSettings.to("test", List.of(seed.address()));
+        return watch(ConnectionSettings.to("test", List.of(seed.address())), journals);
+    }
+
+    private static RemoteSession watch(ConnectionSettings settings, Path journals) {
         return Sessions.watch(
                 settings,
                 SecretSupplier.NONE,
@@ -129,6 +133,46 @@ class WatchedOutagesTest {
             pair.send(0, "CLIENT", "UNPAUSE");
             Await.until("the pause has ended", () -> !session.latest().isPaused(old));
             assertThat(findings(session)).anyMatch(ReplicationFinding.SplitMasters.class::isInstance);
+        }
+    }
+
+    @Test
+    void aMasterThatTheSentinelsNoLongerWatchIsNoRivalOfTheOthers() {
+        try (TestDeployment group =
+                        TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1);
+                RedisProcess other = RedisProcess.start();
+                RemoteSession session = open(group.sentinels().getFirst())) {
+            RedisProcess sentinel = group.sentinels().getFirst();
+            NodeId id = AddressId.of(other.address());
+            sentinel.send(
+                    "SENTINEL",
+                    "MONITOR",
+                    "other",
+                    "127.0.0.1",
+                    Integer.toString(other.address().port()),
+                    "1");
+            Await.until("it is shown", () -> session.latest().answers(id));
+
+            sentinel.send("SENTINEL", "REMOVE", "other");
+
+            Await.until("it is gone", () -> session.latest().topology().node(id).isEmpty());
+            assertThat(findings(session)).noneMatch(finding -> finding.state() == HealthState.OUTAGE);
+        }
+    }
+
+    @Test
+    void aStrangerAmongTheLastKnownServersIsNoSplitBrain() {
+        try (TestDeployment group =
+                        TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1);
+                RedisProcess other = RedisProcess.start()) {
+            ConnectionSettings saved = ConnectionSettings.to(
+                            "test", List.of(group.sentinels().getFirst().address()))
+                    .withLastKnown(List.of(other.address()));
+            try (RemoteSession session = watch(saved, journals)) {
+                Await.until("the polls count two masters", () -> StatusLight.isSplit(session.latest()));
+
+                assertThat(findings(session)).noneMatch(ReplicationFinding.SplitMasters.class::isInstance);
+            }
         }
     }
 
