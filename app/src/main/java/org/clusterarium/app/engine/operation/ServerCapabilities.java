@@ -133,14 +133,7 @@ public final class ServerCapabilities {
                 PeerPorts.of(ports));
         TargetReplicas replicas = new TargetReplicas(
                 context.gateway(), now, routes.stream().map(Route::target).toList());
-        routes.stream()
-                .map(Route::target)
-                .distinct()
-                .forEach(target -> asked.findNonAtomicSlots(context.gateway(), addresses, target, replicas));
-        routes.stream()
-                .filter(route -> asked.migrationCommands(route.target()).contains("MIGRATESLOTS"))
-                .filter(route -> mayRefuseImport(context.gateway(), addresses, route))
-                .forEach(route -> asked.nonAtomicSlots.put(route.target(), SlotSet.ALL));
+        asked.findNonAtomicSlots(context.gateway(), addresses, routes, replicas);
         TransferChecks checks = new TransferChecks(asked, context.gateway(), addresses, now);
         steps.forEach(step -> checks.requireFeasible(step, asked.ports));
         routes.forEach(route -> checks.requireKeys(route, plan.kind(), replicas));
@@ -155,13 +148,17 @@ public final class ServerCapabilities {
     }
 
     private void findNonAtomicSlots(
-            ClusterGateway gateway, NodeRoutes addresses, NodeId target, TargetReplicas replicas) {
-        if (migrationCommands(target).contains("MIGRATESLOTS")) {
-            nonAtomicSlots.put(
-                    target,
-                    replicas.lackSlotMigration(target)
-                            ? SlotSet.ALL
-                            : failedImports(gateway, addresses.addressOf(target)));
+            ClusterGateway gateway, NodeRoutes addresses, Set<Route> routes, TargetReplicas replicas) {
+        for (Route route : routes) {
+            if (!migrationCommands(route.target()).contains("MIGRATESLOTS")) {
+                continue;
+            }
+            if (replicas.lackSlotMigration(route.target()) || mayRefuseImport(gateway, addresses, route)) {
+                nonAtomicSlots.put(route.target(), SlotSet.ALL);
+            } else {
+                nonAtomicSlots.computeIfAbsent(
+                        route.target(), target -> failedImports(gateway, addresses.addressOf(target)));
+            }
         }
     }
 
