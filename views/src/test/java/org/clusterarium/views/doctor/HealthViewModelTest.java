@@ -171,6 +171,19 @@ class HealthViewModelTest {
     }
 
     @Test
+    void aSurveyThatHasFailedIsRepeatedSoon() {
+        watch(SampleDeployment.START);
+        port.refusing("The tunnel is closed.");
+        health.pulse(Monitor.CALM_PAUSE_MICROS);
+        int before = port.asked().size();
+
+        port.agreeing();
+        health.pulse(Monitor.TROUBLE_PAUSE_MICROS);
+
+        assertThat(port.asked()).hasSize(before + 1);
+    }
+
+    @Test
     void aRiskThatStaysIsSurveyedLessAndLessOften() {
         watch(SampleDeployment.END);
         port.showing(Damage.manyOpenSlots(SampleDeployment.HOST02_6382));

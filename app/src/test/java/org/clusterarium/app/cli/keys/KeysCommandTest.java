@@ -207,6 +207,13 @@ class KeysCommandTest {
     }
 
     @Test
+    void aFolderIsNoEarlierReport() throws IOException {
+        assertThat(commands.execute("keys", "report", saved(100).toString(), "--since", folder.toString()))
+                .isEqualTo(1);
+        assertThat(commands.err()).contains("is a folder", "keys report FOLDER --json");
+    }
+
+    @Test
     void aMasterIsOnlyReadIfItIsNamed() throws IOException {
         try (TestDeployment cluster = TestDeployment.cluster(2, 0)) {
             String first = cluster.addresses().getFirst().hostAndPort();
