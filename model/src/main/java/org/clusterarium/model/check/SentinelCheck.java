@@ -421,17 +421,13 @@ public final class SentinelCheck {
             if (!unreached.isEmpty()) {
                 findings.add(new SentinelFinding.CutOff(one.key(), unreached));
             }
-            one.masters().forEach(master -> checkKnown(one, master));
-        }
-    }
-
-    private void checkKnown(SentinelReport one, MasterReport master) {
-        List<NodeId> strangers = answering.values().stream()
-                .filter(other -> !other.key().equals(one.key()) && isUnknownTo(one, master, other))
-                .map(SentinelReport::key)
-                .toList();
-        if (!strangers.isEmpty()) {
-            findings.add(new SentinelFinding.Unknown(one.key(), strangers, master.name()));
+            List<NodeId> strangers = answering.values().stream()
+                    .filter(other -> !other.key().equals(one.key()) && isUnknownTo(one, other))
+                    .map(SentinelReport::key)
+                    .toList();
+            if (!strangers.isEmpty()) {
+                findings.add(new SentinelFinding.Unknown(one.key(), strangers));
+            }
         }
     }
 
@@ -454,15 +450,16 @@ public final class SentinelCheck {
     }
 
     /** Whether the other watches the same server under the same name, and does not know of this one. */
-    private boolean isUnknownTo(SentinelReport one, MasterReport mine, SentinelReport other) {
-        return other.master(mine.name())
-                .filter(theirs -> theirs.instance()
-                        .address()
-                        .hostAndPort()
-                        .equals(mine.instance().address().hostAndPort()))
-                .filter(theirs -> theirs.sentinels().stream()
-                        .noneMatch(known -> sentinelId(known).equals(one.key())))
-                .isPresent();
+    private boolean isUnknownTo(SentinelReport one, SentinelReport other) {
+        return one.masters().stream()
+                .anyMatch(mine -> other.master(mine.name())
+                        .filter(theirs -> theirs.instance()
+                                .address()
+                                .hostAndPort()
+                                .equals(mine.instance().address().hostAndPort()))
+                        .filter(theirs -> theirs.sentinels().stream()
+                                .noneMatch(known -> sentinelId(known).equals(one.key())))
+                        .isPresent());
     }
 
     private static NodeId idOf(InstanceReport server) {

@@ -232,7 +232,7 @@ public sealed interface SentinelFinding extends Finding {
     /** Sentinels watch the same master and have not heard of each other. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("SentinelUnknown")
-    record Unknown(NodeId sentinel, List<NodeId> unknownTo, String master) implements SentinelFinding {
+    record Unknown(NodeId sentinel, List<NodeId> unknownTo) implements SentinelFinding {
         public Unknown {
             unknownTo = List.copyOf(unknownTo);
         }

@@ -42,15 +42,15 @@ public final class ConfigValue {
     /** Whether a server that reports this value of an option has taken the wanted one. Servers reorder event classes, and list all classes of clients. */
     public static boolean isSet(String option, String reported, String wanted) {
         return switch (option) {
-            case "notify-keyspace-events" -> eventClasses(reported).equals(eventClasses(wanted));
+            case "notify-keyspace-events" -> eventClasses(reported, reported).equals(eventClasses(wanted, reported));
             case "client-output-buffer-limit" -> outputLimits(reported).containsAll(outputLimits(wanted));
             default -> areSame(reported, wanted);
         };
     }
 
-    /** The alias {@code A} stands for more classes on newer servers, so it stays in the result beside those that it has always had. */
-    private static List<Integer> eventClasses(String letters) {
-        return letters.replace("A", "Ag$lshzxet")
+    /** A server reports the alias {@code A} if all its classes are set. Since 6.2 these include {@code d}, the events of modules. */
+    private static List<Integer> eventClasses(String letters, String reported) {
+        return (reported.contains("A") ? letters.replace("A", "g$lshzxet").replace("d", "") : letters)
                 .chars()
                 .distinct()
                 .sorted()

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.topology.NodeAddress;
@@ -131,12 +132,10 @@ public record InfoReply(Map<String, String> fields) {
         return text("run_id").filter(runId -> !runId.equals(earlierRunId)).isPresent() && !hasKeysInAof();
     }
 
-    /** Whether the server has counted writes, in any database, since an earlier reply. A snapshot resets that counter, and hides the writes before it. */
-    public boolean showsWritesSince(InfoReply earlier) {
-        String counter = "rdb_changes_since_last_save";
-        boolean wasReset = !text("rdb_last_save_time").equals(earlier.text("rdb_last_save_time"));
-        return number(counter).orElse(0)
-                > (wasReset ? 0 : earlier.number(counter).orElse(0));
+    /** Whether the server has counted writes, in any database, since an earlier reply. Also true after a snapshot, because that resets the counter. */
+    public boolean mayHaveWritesSince(InfoReply earlier) {
+        return Stream.of("rdb_changes_since_last_save", "rdb_last_save_time")
+                .anyMatch(field -> !text(field).equals(earlier.text(field)));
     }
 
     /** Whether the server was started with a configuration file; empty if the reply does not tell. */

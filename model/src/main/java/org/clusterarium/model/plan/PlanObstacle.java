@@ -74,7 +74,7 @@ public enum PlanObstacle {
     NO_TAKER("No other master can take the slots of {0}"),
     SOURCE_NO_MASTER("{0} is a Sentinel or a read-only replica, so it cannot send keys. Name the master"),
     SOURCE_HAS_KEYS("{0} has keys again ({1}). Stop the clients that write there, and repeat the import"),
-    SOURCE_WAS_WRITTEN("clients wrote to {0} during the copy, so the cluster may lack these writes"),
+    SOURCE_WAS_WRITTEN("{0} counted writes or made a snapshot during the copy. The cluster may lack writes"),
     SOURCE_IS_MEMBER("The source is a node of this cluster: {0}"),
     ALREADY_DOWN("A master is already down. If you take another host away, the cluster could stop: {0}"),
     EMPTY_HOST("No node of the cluster is on {0}"),

@@ -25,6 +25,10 @@ class ConfigValueTest {
     @CsvSource({
         "notify-keyspace-events, AKE, KEA, true",
         "notify-keyspace-events, AKE, KEAx, true",
+        "notify-keyspace-events, AKE, KEAd, true",
+        "notify-keyspace-events, AKE, KEg$lshzxet, true",
+        "notify-keyspace-events, AKE, KEg, false",
+        "notify-keyspace-events, gKE, KEgd, false",
         "notify-keyspace-events, xE, Ex, true",
         "notify-keyspace-events, AKE, KEAn, false",
         "notify-keyspace-events, xe, Ex, false",

@@ -220,8 +220,12 @@ class ImportCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--replace, has keys again (1)", "--copy, the cluster may lack these writes"})
-    void keysThatClientsWriteToTheSourceMeanwhileAreReported(String option, String doubt) {
+    @CsvSource({
+        "--replace, PING, has keys again (1)",
+        "--copy, PING, The cluster may lack writes",
+        "--copy, SAVE, The cluster may lack writes"
+    })
+    void keysThatClientsWriteToTheSourceMeanwhileAreReported(String option, String afterWrite, String doubt) {
         Commands commands = new Commands(folder);
         try (TestDeployment cluster = TestDeployment.cluster(1, 0);
                 RedisProcess source = RedisProcess.start()) {
@@ -232,6 +236,7 @@ class ImportCommandTest {
                                 "a key has moved",
                                 () -> !cluster.server(0).ask("RANDOMKEY").isEmpty());
                         source.send("SET", cluster.server(0).ask("RANDOMKEY"), "written again");
+                        source.send(afterWrite);
                     },
                     Thread::startVirtualThread);
 

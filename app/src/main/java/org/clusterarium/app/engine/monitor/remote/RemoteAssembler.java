@@ -34,7 +34,6 @@ final class RemoteAssembler {
     private final ForgottenMembers forgotten = new ForgottenMembers();
     private final FormerMasters formerMasters = new FormerMasters();
     private final UnwatchedGroups unwatched = new UnwatchedGroups();
-    private final UnrelatedMasters unrelated = new UnrelatedMasters(this::isSeed, this::isTypedSeed);
     private final RemovedServers removed = new RemovedServers();
     /** Replicas that answer, but that their master does not list. */
     private final Set<NodeAddress> unlisted = ConcurrentHashMap.newKeySet();
@@ -135,21 +134,13 @@ final class RemoteAssembler {
         List<NodeObservation> own =
                 withoutLoneNodes(MemberViews.withoutStrangers(removed.filter(answers), seeds, members));
         forgotten.update(own, sentinels);
-        unwatched.update(sentinels, this::isTypedSeed);
-        unrelated.update(own, sentinels);
+        unwatched.update(
+                sentinels, server -> typedSeeds.contains(known.reachable(server).withoutBus()));
         replication.confirm(sentinels.servers());
         replication.hide(removed.all());
         List<NodeObservation> seen = replication.assembleWithout(own, nonMembers());
         learnRoutesFrom(seen);
         return NodeObservation.inGroups(seen, sentinels);
-    }
-
-    private boolean isSeed(NodeAddress announced) {
-        return seeds.contains(known.reachable(announced).withoutBus());
-    }
-
-    private boolean isTypedSeed(NodeAddress announced) {
-        return typedSeeds.contains(known.reachable(announced).withoutBus());
     }
 
     private List<NodeObservation> withoutLoneNodes(List<NodeObservation> answers) {
@@ -173,15 +164,13 @@ final class RemoteAssembler {
 
     /** Whether this reachable address leads to a server that the user has removed, also from the Sentinels, or to a node that has left its cluster. */
     boolean hasLeft(NodeAddress address) {
-        NodeAddress announced = known.announced(address).withoutBus();
         return removed.isAt(address)
                 || leftCluster.contains(address.withoutBus())
-                || unwatched.all().contains(announced)
-                || unrelated.all().contains(announced);
+                || unwatched.all().contains(known.announced(address).withoutBus());
     }
 
     private List<NodeAddress> nonMembers() {
-        return Stream.of(providerReplicas.all(), forgotten.all(), unwatched.all(), unrelated.all())
+        return Stream.of(providerReplicas.all(), forgotten.all(), unwatched.all())
                 .<NodeAddress>flatMap(Collection::stream)
                 .toList();
     }

@@ -98,6 +98,10 @@ public final class BackupFiles {
 
     /** Deletes the data that a failed backup has left beside an earlier one. Call it only while no backup can go on with them. */
     public void discardStaged() throws IOException {
+        if (!Files.exists(folder.resolve(NODES))) {
+            // the new files have begun to replace the earlier ones, so the staged ones are needed too
+            return;
+        }
         for (Path file : files("redis-node-*.rdb" + STAGED + "{,.part}")) {
             BusyFiles.delete(file);
         }

@@ -129,7 +129,7 @@ final class ImportStep implements Step {
         long left = InfoReply.of(info).keysByDatabase().getOrDefault(step.database(), 0L) - keptKeys;
         if (!info.isOk()) {
             io.progress().doubt(Verification.unverified(PlanObstacle.CHECK_UNANSWERED, source, Reason.fromReply(info)));
-        } else if (step.copy() && InfoReply.of(info).showsWritesSince(before)) {
+        } else if (step.copy() && InfoReply.of(info).mayHaveWritesSince(before)) {
             io.progress().doubt(Verification.unverified(PlanObstacle.SOURCE_WAS_WRITTEN, source));
         } else if (!step.copy() && left > 0) {
             io.progress().doubt(Verification.unverified(PlanObstacle.SOURCE_HAS_KEYS, source, left));

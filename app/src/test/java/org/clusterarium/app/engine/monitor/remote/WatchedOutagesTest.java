@@ -47,7 +47,6 @@ import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.AddressId;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.FailoverStory;
@@ -162,53 +161,17 @@ class WatchedOutagesTest {
     }
 
     @Test
-    void aStrangerAmongTheSeedsIsNoSplitBrain() {
+    void aStrangerAmongTheLastKnownServersIsNoSplitBrain() {
         try (TestDeployment group =
                         TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1);
                 RedisProcess other = RedisProcess.start()) {
             ConnectionSettings saved = ConnectionSettings.to(
-                    "test", List.of(group.sentinels().getFirst().address(), other.address()));
+                            "test", List.of(group.sentinels().getFirst().address()))
+                    .withLastKnown(List.of(other.address()));
             try (RemoteSession session = watch(saved, journals)) {
                 Await.until("the polls count two masters", () -> StatusLight.isSplit(session.latest()));
 
                 assertThat(findings(session)).noneMatch(ReplicationFinding.SplitMasters.class::isInstance);
-            }
-        }
-    }
-
-    @Test
-    void aLastKnownMasterStaysOnlyIfItSharesTheHistoryOfAWatchedOne() {
-        try (TestDeployment group = TestDeployment.replicated(TestServer.REDIS_7, 1);
-                TestDeployment other = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
-            NodeAddress detached = group.server(1).address();
-            group.send(1, "REPLICAOF", "NO", "ONE");
-            Await.until(
-                    "the master lists no replica",
-                    () -> group.send(0, "INFO", "replication").exact().contains("connected_slaves:0"));
-            try (RedisProcess sentinel = RedisProcess.startSentinel(
-                    TestServer.REDIS_7,
-                    "sentinel monitor main 127.0.0.1 "
-                            + group.server(0).address().port() + " 1\n")) {
-                ConnectionSettings saved = ConnectionSettings.to("test", List.of(sentinel.address()))
-                        .withLastKnown(List.of(
-                                detached,
-                                other.server(0).address(),
-                                other.server(1).address()));
-                try (RemoteSession session = watch(saved, journals)) {
-                    List<NodeAddress> related = List.of(group.server(0).address(), detached);
-                    Await.until(
-                            "the watched master answers",
-                            () -> session.latest().answers(AddressId.of(related.getFirst())));
-                    Await.until(
-                            "the other group is gone",
-                            () -> session.latest().topology().nodes().size() == 2);
-
-                    assertThat(session.settingsToRemember().lastKnown())
-                            .containsExactlyInAnyOrderElementsOf(related.stream()
-                                    .map(NodeAddress::withoutBus)
-                                    .toList());
-                    assertThat(findings(session)).anyMatch(ReplicationFinding.SplitMasters.class::isInstance);
-                }
             }
         }
     }

@@ -192,4 +192,21 @@ class BackupFilesTest {
         files.discardStaged();
         assertThat(names()).hasSize(2);
     }
+
+    @Test
+    void aBackupThatFailsWhileItReplacesTheEarlierOneKeepsItsFiles() throws IOException {
+        BackupFiles files = new BackupFiles(folder);
+        save(FORMER, 7000);
+        files.save(CLUSTER);
+        Path earlier = files.shards().getFirst().file();
+        save(FORMER, 7000, image("REDIS0010", 0));
+        // no file can take the place of a folder with content
+        Files.delete(earlier);
+        Files.createDirectories(earlier.resolve("content"));
+        assertThatThrownBy(() -> files.save(CLUSTER)).isInstanceOf(IOException.class);
+
+        files.discardStaged();
+
+        assertThat(folder.resolve(earlier.getFileName() + ".new")).hasBinaryContent(image("REDIS0010", 0));
+    }
 }

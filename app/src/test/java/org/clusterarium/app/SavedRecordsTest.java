@@ -1,0 +1,88 @@
+package org.clusterarium.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.operation.OperationJournal;
+import org.clusterarium.model.recording.RecordingCodec;
+import org.clusterarium.model.text.RecordCodec;
+import org.clusterarium.model.text.WireNames;
+import org.clusterarium.simulator.twin.Scenario;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Files hold the components of a record by position, so one more component makes earlier files unreadable. The samples of {@link FilesOfVersion1Test} have
+ * only a few kinds of records. This test lists all of them. Mark a new component as {@code Added} or {@code Unsaved}, or make a new kind. Change the list only
+ * after renaming a Java type.
+ */
+class SavedRecordsTest {
+    private static final Path OF_VERSION_1 = Path.of("src/test/resources/version-1.0.0/records.txt");
+
+    private final Set<Class<?>> visited = new HashSet<>();
+    private final Set<String> layouts = new TreeSet<>();
+
+    @Test
+    void everyRecordAndConstantOfVersion1KeepsItsLayout() throws IOException {
+        Stream.of(
+                        Incident.class,
+                        RecordingCodec.Saved.class,
+                        OperationJournal.Header.class,
+                        OperationJournal.JournalEntry.class,
+                        Scenario.class)
+                .forEach(this::describe);
+        // a release copies this list
+        Files.write(Path.of("target/records.txt"), layouts);
+
+        List<String> earlier = Files.readAllLines(OF_VERSION_1);
+        assertThat(earlier)
+                .isNotEmpty()
+                .filteredOn(layout -> !layouts.contains(layout))
+                .isEmpty();
+    }
+
+    /** Returns the name of a type, and notes the layouts of all types in it. */
+    private String describe(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            return Stream.of(generic.getActualTypeArguments())
+                    .map(this::describe)
+                    .collect(Collectors.joining(", ", describe(generic.getRawType()) + "<", ">"));
+        }
+        Class<?> named = (Class<?>) type;
+        if (visited.add(named)) {
+            note(named);
+        }
+        return named.getSimpleName();
+    }
+
+    private void note(Class<?> type) {
+        String name = type.getSimpleName();
+        if (type.isEnum()) {
+            Stream.of(type.getEnumConstants()).forEach(value -> layouts.add(name + " " + ((Enum<?>) value).name()));
+        } else if (type.isSealed()) {
+            WireNames.kinds(type).forEach((word, kind) -> layouts.add(name + " " + word + components(kind)));
+        } else if (type.isRecord()) {
+            layouts.add(name + components(type));
+        }
+    }
+
+    private String components(Class<?> record) {
+        return Stream.of(record.getRecordComponents())
+                .filter(component -> !component.isAnnotationPresent(RecordCodec.Unsaved.class))
+                .filter(component -> !component.isAnnotationPresent(RecordCodec.Added.class))
+                .map(RecordComponent::getGenericType)
+                .map(this::describe)
+                .collect(Collectors.joining(", ", "(", ")"));
+    }
+}
