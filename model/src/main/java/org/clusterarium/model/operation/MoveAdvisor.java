@@ -2,6 +2,7 @@ package org.clusterarium.model.operation;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
@@ -134,9 +135,9 @@ final class MoveAdvisor {
             OperationStep step, SlotMove move, SlotSet slots, Optional<ClusterNode> livingSource) {
         StepStatus status = state.status(step.number());
         boolean isAlive = now.isUsable(move.target());
-        SlotSet untouched = isAlive && livingSource.isPresent()
+        SlotSet untouched = (isAlive || wasStopped(step)) && livingSource.isPresent()
                 ? livingSource.get().slots().minus(livingSource.get().markedSlots())
-                : status == StepStatus.PENDING ? slots : SlotSet.EMPTY;
+                : hasBegun(step) ? SlotSet.EMPTY : slots;
         SlotSet inDoubt = slots.minus(untouched).minus(ownedByOthers(move.source(), move.target()));
         if (status == StepStatus.DONE) {
             draft.stranded.add(step.step());
@@ -144,6 +145,39 @@ final class MoveAdvisor {
             draft.block(step, isAlive ? PlanObstacle.NO_MASTER_ANY_MORE : PlanObstacle.HEIR_MISSING, move.target());
             if (!inDoubt.isEmpty()) {
                 draft.left.add(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, move.target(), inDoubt));
+            }
+        }
+    }
+
+    private boolean hasBegun(OperationStep step) {
+        return state.status(step.number()) != StepStatus.PENDING || wasStopped(step);
+    }
+
+    /** Whether the step has paused at a safe point. It is pending again, although some of its slots may have moved. */
+    private boolean wasStopped(OperationStep step) {
+        return state.status(step.number()) == StepStatus.PENDING
+                && state.eventsOf(OperationEvent.Stopped.class).anyMatch(stopped -> stopped.step() == step.number());
+    }
+
+    /**
+     * Records the slots of begun moves that are not in their former shard, and that the rollback would not bring there. Call it after the advice for all
+     * steps. A third master has such slots, for example the successor of a target that has come back.
+     */
+    void recordStranded() {
+        SlotSet begun = SlotSet.union(operation.steps().stream()
+                .filter(this::hasBegun)
+                .flatMap(step -> step.move().stream())
+                .map(SlotMove::slots));
+        SlotSet unaccounted = begun.minus(SlotSet.union(Stream.concat(draft.done.stream(), draft.stranded.stream())
+                .map(step -> step instanceof PlanStep.MoveSlots(var move) ? move.slots() : SlotSet.EMPTY)));
+        for (ClusterNode former : operation.before().masters()) {
+            NodeId home = currentHolder(former.id()).orElse(former).id();
+            SlotSet away = unaccounted.and(former.slots()).minus(now.slotsOf(home));
+            for (ClusterNode owner : now.masters()) {
+                SlotSet owned = away.and(owner.slots());
+                if (!owned.isEmpty() && !owner.id().equals(former.id())) {
+                    draft.stranded.add(new PlanStep.MoveSlots(new SlotMove(owner.id(), home, owned)));
+                }
             }
         }
     }

@@ -64,6 +64,13 @@ public record Recovery(
         throw rollBackRefused(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, node, slots));
     }
 
+    /** Says that the rollback leaves out steps; empty if it undoes all. */
+    public Optional<Reason> incompleteness() {
+        return irreversible.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Reason.of(PlanObstacle.UNDONE_IN_PART, irreversible.size()));
+    }
+
     /** Creates the exception that refuses a rollback while slots may still be moving. */
     public static RefusedException rollBackRefused(Reason reason) {
         return new RefusedException("There is no way back yet: " + reason.text(), reason);

@@ -105,6 +105,7 @@ public final class RecoveryAdvisor {
             }
         }
         draft.reverse();
+        moves.recordStranded();
         // undoing a rollback must not set its block again for good
         draft.done.removeIf(
                 step -> FailoverBlock.isLift(step, operation.plan()) || RolePin.isRelease(step, operation.plan()));

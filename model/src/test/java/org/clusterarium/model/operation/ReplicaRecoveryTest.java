@@ -193,6 +193,36 @@ class ReplicaRecoveryTest {
     }
 
     @Test
+    void slotsAtAThirdMasterMakeTheRollbackIncomplete() {
+        SlotSet taken = SlotSet.of(new SlotRange(0, 4));
+        Plan move = plan(PlanKind.RESHARD, moveOf(0, 1, SlotSet.of(new SlotRange(0, 9))));
+        ClusterTopology now =
+                Projection.after(Projection.after(BEFORE, move), plan(PlanKind.RESHARD, moveOf(1, 2, taken)));
+
+        Recovery recovery = RecoveryAdvisor.advise(after(1, move, BEFORE), views(now, 0, 1, 2));
+
+        assertThat(recovery.rollBack().steps()).containsExactly(moveOf(1, 0, SlotSet.of(new SlotRange(5, 9))));
+        assertThat(recovery.irreversible()).containsExactly(moveOf(2, 0, taken));
+        assertThat(recovery.incompleteness()).contains(Reason.of(PlanObstacle.UNDONE_IN_PART, 1));
+    }
+
+    @Test
+    void aPausedMoveToASilentTargetIsNotTakenForUntouched() {
+        SlotSet moved = SlotSet.of(new SlotRange(0, 4));
+        OperationState paused = after(0, plan(PlanKind.RESHARD, moveOf(0, 1, SlotSet.of(new SlotRange(0, 9)))), BEFORE)
+                .after(new OperationEvent.Begun(0))
+                .after(new OperationEvent.Stopped(0));
+        ClusterTopology now = Projection.after(BEFORE, plan(PlanKind.RESHARD, moveOf(0, 1, moved)));
+
+        assertThat(RecoveryAdvisor.advise(paused, views(now, 0, 2)).left())
+                .containsExactly(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, id(1), moved));
+    }
+
+    private static PlanStep moveOf(int source, int target, SlotSet slots) {
+        return new PlanStep.MoveSlots(new SlotMove(id(source), id(target), slots));
+    }
+
+    @Test
     void aRollbackToADeadMasterIsRefused() {
         List<NodeView> views = views(SYNCING, 1, 2, 3, 4, 5);
 

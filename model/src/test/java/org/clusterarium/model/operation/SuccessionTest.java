@@ -10,6 +10,7 @@ import org.clusterarium.model.plan.BackupPlanner;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -156,5 +157,14 @@ class SuccessionTest {
                 .resumeAs();
 
         assertThat(Succession.of(failed(), Map.of(0, resumed), cluster.views())).isEmpty();
+    }
+
+    @Test
+    void aDrainedSourceThatFollowsTheSuccessorOfItsTargetHasNoSuccessor() {
+        cluster.carryOut(new PlanStep.MoveSlots(MOVE));
+        cluster.carryOut(new PlanStep.Failover(id(4), TARGET, FailoverMode.ORDERLY));
+
+        assertThat(successorOf(TARGET)).contains(id(4));
+        assertThat(successorOf(SOURCE)).isEmpty();
     }
 }

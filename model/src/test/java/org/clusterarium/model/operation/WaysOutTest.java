@@ -26,6 +26,7 @@ import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.RebalancePlanner;
@@ -273,10 +274,30 @@ class WaysOutTest {
         if (mustArrive && !back.ghosts().isEmpty()) {
             return Optional.of("back: sent away, but not reset: " + back.ghosts());
         }
+        boolean isRefused = recovery.left().stream().anyMatch(why -> why.what() == PlanObstacle.MAY_BE_HALF_MOVED);
+        if (!isRefused
+                && recovery.irreversible().isEmpty()
+                && !awayFromTheirShard(state, back).isEmpty()) {
+            return Optional.of("back: nothing tells of the slots " + awayFromTheirShard(state, back));
+        }
         boolean mustReturn = mustArrive && recovery.irreversible().isEmpty();
         return mustReturn && !back.owners().equals(owners(operation.before()))
                 ? Optional.of("back: the slots are elsewhere: " + back.owners())
                 : Optional.empty();
+    }
+
+    /** The slots of begun moves that neither their former owner nor one of its former replicas has. */
+    private static SlotSet awayFromTheirShard(OperationState state, StagedCluster cluster) {
+        ClusterTopology before = state.operation().before();
+        SlotSet away = SlotSet.union(state.operation().steps().stream()
+                .filter(step -> state.status(step.number()) != OperationState.StepStatus.PENDING)
+                .flatMap(step -> step.move().stream())
+                .map(SlotMove::slots));
+        for (ClusterNode node : before.nodes()) {
+            SlotSet ofShard = before.slotsOf(node.masterId().orElse(node.id()));
+            away = away.minus(ofShard.and(cluster.owners().getOrDefault(node.id(), SlotSet.EMPTY)));
+        }
+        return away;
     }
 
     private static Map<NodeId, SlotSet> owners(ClusterTopology topology) {

@@ -45,12 +45,15 @@ public record GatewayOptions(
                 : tunnel.route(node);
     }
 
-    /** Returns the first TLS file that cannot be read, or a certificate without key, or a key without certificate. */
+    /** Returns the first TLS file that cannot be read, a key that is encrypted or not PKCS#8, or a certificate or key without the other. */
     Optional<String> unusableTlsFile() {
         for (String name : List.of(tls.caFile(), tls.certificateFile(), tls.keyFile())) {
             if (!name.isEmpty() && !new File(name).canRead()) {
                 return Optional.of(name);
             }
+        }
+        if (!tls.keyFile().isEmpty() && !TlsMaterial.hasReadableKey(tls.keyFile())) {
+            return Optional.of(tls.keyFile());
         }
         boolean isAlone = tls.certificateFile().isEmpty() != tls.keyFile().isEmpty();
         return isAlone ? Optional.of(tls.certificateFile() + tls.keyFile()) : Optional.empty();

@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.connect;
 
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -48,6 +50,26 @@ public final class HostResolver {
 
     HostResolver(NameService service) {
         this.service = service;
+    }
+
+    /**
+     * Looks up the host name of an endpoint as other programs of this computer do. Never blocks; fails with {@link UnknownHostException}. Netty would ask a
+     * name server by itself: on macOS not the one of a VPN, and in the Windows package a public one.
+     */
+    static CompletableFuture<InetSocketAddress> resolved(InetSocketAddress endpoint) {
+        String host = endpoint.getHostString();
+        if (!endpoint.isUnresolved() || NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
+            return CompletableFuture.completedFuture(endpoint);
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return new InetSocketAddress(InetAddress.getByName(host), endpoint.getPort());
+                    } catch (UnknownHostException unknown) {
+                        throw new CompletionException(unknown);
+                    }
+                },
+                THREADS);
     }
 
     /** Returns the snapshot with one host for each machine. */

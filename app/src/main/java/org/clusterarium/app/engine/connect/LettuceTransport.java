@@ -208,6 +208,8 @@ final class LettuceTransport implements Transport {
 
     private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connect(NodeAddress node) {
         return options.route(node)
+                .thenCompose(endpoint -> HostResolver.resolved(endpoint)
+                        .orTimeout(2 * options.limits().connectTimeout().toMillis(), TimeUnit.MILLISECONDS))
                 .thenCompose(endpoint -> {
                     endpoints.put(node.hostAndPort(), endpoint);
                     return connectLimiter.take(reached.contains(node.hostAndPort()), () -> connectInTime(node));

@@ -7,8 +7,11 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.util.NetUtil;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import javax.net.ssl.SNIHostName;
@@ -21,7 +24,20 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Converts TLS settings into lettuce's options, and applies them to plain sockets. */
 final class TlsMaterial {
+    /** A chain of certificates can come before the key. */
+    private static final int MAX_KEY_FILE_BYTES = 1 << 18;
+
     private TlsMaterial() {}
+
+    /** Whether the file has a PKCS#8 key without a password (RFC 7468, 10). With any other key, the server would seem to refuse the certificate. */
+    static boolean hasReadableKey(String file) {
+        try (InputStream pem = new FileInputStream(file)) {
+            return new String(pem.readNBytes(MAX_KEY_FILE_BYTES), StandardCharsets.ISO_8859_1)
+                    .contains("BEGIN PRIVATE KEY");
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
 
     static SslOptions options(TlsSettings tls) {
         SslOptions.Builder options = SslOptions.builder().jdkSslProvider();

@@ -298,10 +298,6 @@ public final class OperationRun implements AutoCloseable {
                 rollbackListener);
         try {
             doubts.forEach(doubt -> back.markUnverified(0, doubt));
-            int leftOut = recovery.irreversible().size();
-            if (leftOut > 0) {
-                back.markUnverified(0, Reason.of(PlanObstacle.UNDONE_IN_PART, leftOut));
-            }
             cancel();
             return back;
         } catch (IOException | RuntimeException e) {
@@ -448,7 +444,8 @@ public final class OperationRun implements AutoCloseable {
         List<ClusterNode> failingOver = work.runningFailovers();
         stillRunning = Stream.concat(work.cancel(running).stream(), work.await(failingOver).stream())
                 .toList();
-        return running.isEmpty() && failingOver.isEmpty() ? views : askAgain.get();
+        // a migration may have ended by itself since the views were taken
+        return state.operation().plan().moves().isEmpty() && failingOver.isEmpty() ? views : askAgain.get();
     }
 
     /** Continues after the user has finished with the host that was handed over. */

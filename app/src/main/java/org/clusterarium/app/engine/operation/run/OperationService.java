@@ -132,10 +132,10 @@ public final class OperationService implements SessionWork {
                         .optionsFor(plan, RunnerOptions.DEFAULT))
                 .orElse(RunnerOptions.DEFAULT);
         List<Reason> doubts = currentRun()
-                .filter(last -> plan.kind() == PlanKind.UNDO
-                        && !plan.moves().isEmpty()
-                        && last.state().phase() == OperationPhase.CANCELLED)
-                .map(last -> last.rollbackDoubts(last.recovery(views), now))
+                .filter(last -> plan.kind() == PlanKind.UNDO && !plan.moves().isEmpty())
+                .map(last -> last.state().phase() == OperationPhase.CANCELLED
+                        ? last.rollbackDoubts(last.recovery(views), now)
+                        : last.recovery(views).incompleteness().stream().toList())
                 .orElse(List.of());
         OperationRun next = OperationRun.begin(context, journals, plan, now, options, pace, OperationListener.NONE);
         return launchOrRelease(next, () -> {

@@ -136,7 +136,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         recovery.steps().stream()
                 .filter(advice -> advice.step().move().isPresent())
                 .forEach(advice -> doubts.addAll(advice.doubts(state.operation().before(), now)));
-
+        recovery.incompleteness().ifPresent(doubts::add);
         return doubts;
     }
 
@@ -151,12 +151,23 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         Map<NodeId, AtomicMove> running = new TreeMap<>();
         unfinishedSteps()
                 .flatMap(step -> step.move().stream())
+                .flatMap(move -> Stream.concat(Stream.of(move), betweenSuccessors(move).stream())
+                        .distinct())
                 .flatMap(move -> Stream.of(MoveDriver.values())
                         .filter(MoveDriver::isAtomic)
                         .map(driver -> new AtomicMove(driver, move)))
                 .filter(move -> task(move).isPresent())
                 .forEach(move -> running.put(move.node(), move));
         return running.values();
+    }
+
+    /** After a failover, a move goes on between the masters that have replaced its ends. */
+    private Optional<SlotMove> betweenSuccessors(SlotMove move) {
+        ClusterTopology before = state.operation().before();
+        return Successor.of(move.source(), before, now)
+                .flatMap(source -> Successor.of(move.target(), before, now)
+                        .filter(target -> !target.equals(source))
+                        .map(target -> new SlotMove(source.id(), target.id(), move.slots())));
     }
 
     /** Cancels the migrations and waits until they have ended. Returns a reason for each one that may still run. */
@@ -212,8 +223,8 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     }
 
     private Optional<ServerTask> task(AtomicMove move) {
-        return move.find(ServerTask.list(ask(move, move.poll())), Set.of())
-                .filter(task -> !task.state().isOver());
+        // a step sends its slots in parts
+        return move.findRunning(ServerTask.list(ask(move, move.poll())));
     }
 
     private NodeReply ask(AtomicMove move, NodeCommand command) {

@@ -11,15 +11,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.TcpProxy;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.AddressMap.NodeRoute;
 import org.clusterarium.model.deployment.ConnectReport;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -125,8 +128,23 @@ class ConnectionTesterTest {
         }
     }
 
+    /** A name server does not know this short form of 127.0.0.1. */
     @Test
-    void encryptionWorksAndEachMistakeWithItHasItsName(@TempDir Path folder) {
+    void hostsAreResolvedAsOtherProgramsResolveThem() {
+        try (RedisProcess server = RedisProcess.start();
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.REMOTE)) {
+            NodeAddress shortForm = NodeAddress.of("127.1", server.address().port());
+
+            assertThat(gateway.forPolling()
+                            .ask(shortForm, NodeCommand.of("PING"))
+                            .text())
+                    .contains("PONG");
+        }
+    }
+
+    @Test
+    void encryptionWorksAndEachMistakeWithItHasItsName(@TempDir Path folder) throws IOException {
         Certificates made = Certificates.in(folder, "redis.example", "client");
         try (RedisProcess server = RedisProcess.startEncrypted(made, "redis.example");
                 RedisProcess plain = RedisProcess.start()) {
@@ -157,6 +175,10 @@ class ConnectionTesterTest {
             assertThat(trouble(
                             settings(server).withTls(with(right, "nothing", "client", "redis.example", made)),
                             SecretSupplier.NONE))
+                    .contains(TroubleKind.TLS_FILE);
+            Path key = Path.of(made.key("client"));
+            Files.writeString(key, Files.readString(key).replace("PRIVATE KEY", "ENCRYPTED PRIVATE KEY"));
+            assertThat(trouble(settings(server).withTls(right), SecretSupplier.NONE))
                     .contains(TroubleKind.TLS_FILE);
         }
     }

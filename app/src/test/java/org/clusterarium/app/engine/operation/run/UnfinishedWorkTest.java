@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
@@ -25,6 +26,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +96,29 @@ class UnfinishedWorkTest {
         new UnfinishedWork(gateway, state, now()).removeCopies(List.of());
 
         assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
+    }
+
+    @Test
+    void anAtomicMigrationOfSomeSlotsOfAStepIsCancelled() {
+        try (TestDeployment modern = TestDeployment.cluster(TestServer.REDIS_8_6, 2, 0)) {
+            ClusterTopology now = MergedView.of(ServerQuery.views(gateway, modern.addresses().stream()));
+            NodeId source = new NodeId(modern.server(0).ask("CLUSTER", "MYID"));
+            NodeId target = new NodeId(modern.server(1).ask("CLUSTER", "MYID"));
+            PlanStep step = new PlanStep.MoveSlots(new SlotMove(source, target, SlotSet.ofSlots(List.of(0, 1))));
+            Plan plan = new Plan(Plan.PlanKind.RESHARD, DeploymentIdentity.of(now), List.of(), List.of(step));
+            OperationState begun =
+                    OperationState.of(OperationJournals.prepare(plan, now, 2)).after(new OperationEvent.Begun(0));
+            modern.send(0, "SET", KEY, "value");
+            modern.send(0, "CONFIG", "SET", "rdb-key-save-delay", "60000000");
+            modern.send(1, "CLUSTER", "MIGRATION", "IMPORT", "0", "0");
+            UnfinishedWork work = new UnfinishedWork(gateway, begun, now);
+
+            assertThat(work.cancel(work.runningMoves())).isEmpty();
+
+            assertThat(ServerTask.list(modern.send(1, "CLUSTER", "MIGRATION", "STATUS", "ALL")))
+                    .singleElement()
+                    .matches(task -> task.state().isOver());
+        }
     }
 
     private OperationState copyKey() {
