@@ -3,7 +3,6 @@ package org.clusterarium.app.window;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +22,7 @@ import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.session.FreePorts;
 import org.clusterarium.app.engine.storage.AtomicFile;
 import org.clusterarium.app.engine.storage.ChannelsFile;
+import org.clusterarium.app.engine.storage.EditedText;
 import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.app.engine.storage.SettingsFile;
 import org.clusterarium.app.launch.Console;
@@ -259,7 +259,7 @@ final class WindowJob {
 
         private void open(Path chosen) {
             load(FileKind.EXPERIMENT, chosen, file -> {
-                String text = Files.readString(file);
+                String text = EditedText.read(file);
                 window.onWindowThread(() -> window.experiment().text().set(text));
             });
         }
@@ -300,7 +300,7 @@ final class WindowJob {
         void open(Path chosen) {
             window.simulations()
                     .get()
-                    .ifPresent(port -> load(FileKind.SIMULATION, chosen, file -> port.open(Files.readString(file))));
+                    .ifPresent(port -> load(FileKind.SIMULATION, chosen, file -> port.open(EditedText.read(file))));
         }
     }
 

@@ -2,6 +2,8 @@ package org.clusterarium.model.operation;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
@@ -22,6 +24,7 @@ final class MoveAdvisor {
     private final Operation operation;
     private final ClusterTopology now;
     private final RecoveryDraft draft;
+    private final Set<Integer> stoppedSteps;
     private SlotSet movedByLaterSteps = SlotSet.EMPTY;
 
     MoveAdvisor(OperationState state, ClusterTopology now, RecoveryDraft draft) {
@@ -29,6 +32,9 @@ final class MoveAdvisor {
         this.operation = state.operation();
         this.now = now;
         this.draft = draft;
+        this.stoppedSteps = state.eventsOf(OperationEvent.Stopped.class)
+                .map(OperationEvent.Stopped::step)
+                .collect(Collectors.toSet());
     }
 
     void advise(OperationStep step, SlotMove move) {
@@ -155,8 +161,7 @@ final class MoveAdvisor {
 
     /** Whether the step has paused at a safe point. It is pending again, although some of its slots may have moved. */
     private boolean wasStopped(OperationStep step) {
-        return state.status(step.number()) == StepStatus.PENDING
-                && state.eventsOf(OperationEvent.Stopped.class).anyMatch(stopped -> stopped.step() == step.number());
+        return state.status(step.number()) == StepStatus.PENDING && stoppedSteps.contains(step.number());
     }
 
     /**
@@ -227,7 +232,18 @@ final class MoveAdvisor {
 
     /** Returns the node's successor as master, or the node itself if it has given away all its slots. */
     private Optional<ClusterNode> currentHolder(NodeId node) {
-        return successor(node)
-                .or(() -> now.node(node).filter(one -> Successor.hasGivenAllSlots(node, operation.before(), now)));
+        boolean isDrained = Successor.hasGivenAllSlots(node, operation.before(), now) || followsReplacedTarget(node);
+        return isDrained ? now.node(node) : successor(node);
+    }
+
+    /** Whether a source has become a replica of the successor of its target. Without the plan, that master looks like its own successor. */
+    private boolean followsReplacedTarget(NodeId source) {
+        return now.node(source).filter(one -> one.isUsable() && one.isReplica()).isPresent()
+                && successor(source).isPresent()
+                && operation.plan().moves().stream()
+                        .filter(move -> move.source().equals(source))
+                        .map(SlotMove::target)
+                        .distinct()
+                        .anyMatch(target -> successor(target).equals(successor(source)));
     }
 }

@@ -64,11 +64,18 @@ public record Recovery(
         throw rollBackRefused(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, node, slots));
     }
 
-    /** Says that the rollback leaves out steps; empty if it undoes all. */
-    public Optional<Reason> incompleteness() {
-        return irreversible.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Reason.of(PlanObstacle.UNDONE_IN_PART, irreversible.size()));
+    /**
+     * Says that the rollback leaves out steps; empty if it undoes all.
+     *
+     * @param state the state for which this recovery was made
+     */
+    public Optional<Reason> incompleteness(OperationState state) {
+        // a rollback resets drained masters and repairs slots before it moves them, which needs no undoing
+        long leftOut = irreversible.stream()
+                .filter(step -> step instanceof PlanStep.MoveSlots
+                        || state.operation().plan().kind() != Plan.PlanKind.UNDO)
+                .count();
+        return leftOut == 0 ? Optional.empty() : Optional.of(Reason.of(PlanObstacle.UNDONE_IN_PART, leftOut));
     }
 
     /** Creates the exception that refuses a rollback while slots may still be moving. */

@@ -3,7 +3,6 @@ package org.clusterarium.model.operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -25,7 +24,7 @@ public final class Successor {
             return itself.filter(ClusterNode::isMaster)
                     .or(() -> itself.flatMap(one -> masterOf(one, now))
                             .filter(ClusterNode::isUsable)
-                            .filter(master -> !isOfOtherShard(master, node, before, now)));
+                            .filter(master -> !wasAlreadyMaster(master, before)));
         }
         SlotSet owned = before.slotsOf(node);
         boolean hasKeptSlots = !now.slotsOf(node).and(owned).isEmpty();
@@ -63,30 +62,13 @@ public final class Successor {
         return now.node(node)
                 .filter(one -> one.isUsable() && one.isReplica())
                 .flatMap(one -> masterOf(one, now))
-                .filter(master -> isOfOtherShard(master, node, before, now))
+                .filter(master -> wasAlreadyMaster(master, before))
                 .isPresent();
     }
 
-    /**
-     * Whether the master that a node follows was already a master before the operation, or has replaced the master of another shard. New nodes count too,
-     * because they join as masters.
-     */
-    private static boolean isOfOtherShard(
-            ClusterNode master, NodeId node, ClusterTopology before, ClusterTopology now) {
-        Optional<NodeId> formerMaster = before.node(master.id()).flatMap(ClusterNode::masterId);
-        if (formerMaster.isEmpty()) {
-            return true;
-        }
-        NodeId replaced = formerMaster.get();
-        // a spare replica that has migrated leaves its former master with its slots, or with another successor
-        return now.has(Capability.SLOTS)
-                && !replaced.equals(
-                        before.node(node).flatMap(ClusterNode::masterId).orElse(node))
-                && now.slotsOf(replaced).isEmpty()
-                && now.node(replaced)
-                        .filter(one -> one.isMaster() && one.isUsable())
-                        .isEmpty()
-                && promoted(before.replicasOf(replaced).stream(), now).count() == 1;
+    /** Whether the node was already a master before the operation. New nodes count too, because they join as masters. */
+    private static boolean wasAlreadyMaster(ClusterNode master, ClusterTopology before) {
+        return before.node(master.id()).map(ClusterNode::isMaster).orElse(true);
     }
 
     /** Returns the master at the end of a chain of replicas. Such chains can exist briefly. */

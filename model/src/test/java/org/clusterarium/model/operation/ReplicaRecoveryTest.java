@@ -203,7 +203,8 @@ class ReplicaRecoveryTest {
 
         assertThat(recovery.rollBack().steps()).containsExactly(moveOf(1, 0, SlotSet.of(new SlotRange(5, 9))));
         assertThat(recovery.irreversible()).containsExactly(moveOf(2, 0, taken));
-        assertThat(recovery.incompleteness()).contains(Reason.of(PlanObstacle.UNDONE_IN_PART, 1));
+        assertThat(recovery.incompleteness(after(1, move, BEFORE)))
+                .contains(Reason.of(PlanObstacle.UNDONE_IN_PART, 1L));
     }
 
     @Test

@@ -159,12 +159,17 @@ class SuccessionTest {
         assertThat(Succession.of(failed(), Map.of(0, resumed), cluster.views())).isEmpty();
     }
 
-    @Test
-    void aDrainedSourceThatFollowsTheSuccessorOfItsTargetHasNoSuccessor() {
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void slotsReturnToADrainedSourceThatFollowsTheSuccessorOfItsTarget(int successor) {
         cluster.carryOut(new PlanStep.MoveSlots(MOVE));
-        cluster.carryOut(new PlanStep.Failover(id(4), TARGET, FailoverMode.ORDERLY));
+        cluster.carryOut(new PlanStep.Failover(id(successor), TARGET, FailoverMode.ORDERLY));
 
-        assertThat(successorOf(TARGET)).contains(id(4));
-        assertThat(successorOf(SOURCE)).isEmpty();
+        Recovery recovery = RecoveryAdvisor.advise(failed(), cluster.views());
+
+        assertThat(successorOf(TARGET)).contains(id(successor));
+        assertThat(recovery.irreversible()).isEmpty();
+        assertThat(recovery.rollBack().steps()).map(cluster::carryOut).containsOnly(Optional.empty());
+        assertThat(cluster.slotsOf(SOURCE)).isEqualTo(MOVE.slots());
     }
 }

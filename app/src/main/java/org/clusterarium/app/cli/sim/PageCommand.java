@@ -2,7 +2,6 @@ package org.clusterarium.app.cli.sim;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import org.clusterarium.app.cli.base.BaseCommand;
 import org.clusterarium.app.cli.base.NameChoice;
 import org.clusterarium.app.engine.storage.AtomicFile;
+import org.clusterarium.app.engine.storage.EditedText;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.app.page.InventedNames;
 import org.clusterarium.app.page.LessonFolder;
@@ -102,7 +102,7 @@ public final class PageCommand extends SimulationCommand {
 
         private static LessonPage read(Path file) throws IOException {
             try {
-                Lesson lesson = LessonReader.read(Files.readString(file), new LessonFolder(file));
+                Lesson lesson = LessonReader.read(EditedText.read(file), new LessonFolder(file));
                 return new LessonPage(String.valueOf(file.getFileName()).replaceFirst("\\.md$", ""), lesson, lesson);
             } catch (ExperimentProblem wrong) {
                 throw new IOException(file + ", line " + wrong.line() + ": " + wrong.getMessage(), wrong);

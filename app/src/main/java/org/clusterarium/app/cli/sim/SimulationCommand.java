@@ -2,7 +2,6 @@ package org.clusterarium.app.cli.sim;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +19,7 @@ import org.clusterarium.app.engine.monitor.lab.TwinMaker;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
+import org.clusterarium.app.engine.storage.EditedText;
 import org.clusterarium.app.engine.storage.RecordingStore;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.launch.StoryEntry;
@@ -101,7 +101,7 @@ public abstract class SimulationCommand extends ServerCommand {
                     ? RunCopy.of(recording.timeline(), copy)
                     : copy.apply(recording.timeline().snapshotAt(recording.toMicros()));
         }
-        return ScenarioText.read(Files.readString(file));
+        return ScenarioText.read(EditedText.read(file));
     }
 
     private static Scenario copy(Session session) {

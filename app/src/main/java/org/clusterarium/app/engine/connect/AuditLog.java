@@ -230,7 +230,7 @@ public final class AuditLog implements ExchangeListener {
         if (known != null) {
             known.close();
         }
-        FileChannel opened = OwnerOnly.append(file);
+        FileChannel opened = OwnerOnly.appendLines(file);
         open = opened;
         openFile = file;
         return opened;

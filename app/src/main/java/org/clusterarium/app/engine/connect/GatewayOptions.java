@@ -52,7 +52,7 @@ public record GatewayOptions(
                 return Optional.of(name);
             }
         }
-        if (!tls.keyFile().isEmpty() && !TlsMaterial.hasReadableKey(tls.keyFile())) {
+        if (tls.enabled() && !tls.keyFile().isEmpty() && !TlsMaterial.hasReadableKey(tls.keyFile())) {
             return Optional.of(tls.keyFile());
         }
         boolean isAlone = tls.certificateFile().isEmpty() != tls.keyFile().isEmpty();

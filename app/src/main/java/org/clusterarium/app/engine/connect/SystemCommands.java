@@ -22,6 +22,9 @@ public final class SystemCommands {
             SYSTEM == OperatingSystem.WINDOWS
                     ? "\\s*((?:[A-Za-z]:)?[\\w.\\\\-]*\\\\[\\w.-]+\\.\\w+)(?:\\s|$)"
                     : "\\s*([\\w./-]*/[\\w.-]+)(?:\\s|$)");
+    /** What cmd does not run: it takes a slash for an option, and opens scripts of other shells in an editor. */
+    private static final Pattern NOT_FOR_CMD =
+            Pattern.compile("\\s*(\\.{1,2}/\\S+|\\S+\\.(?:ps1|sh))(?:\\s|$)", Pattern.CASE_INSENSITIVE);
     /** The toast appears under the name of PowerShell, because Windows only shows those of registered programs. */
     private static final String TOAST = String.join(
             ";",
@@ -63,14 +66,25 @@ public final class SystemCommands {
      */
     public static void inShell(String line, Map<String, String> variables, String input)
             throws IOException, InterruptedException {
+        // cmd removes the first and the last quotation mark, which must not be those of the user
         run(
-                SYSTEM == OperatingSystem.WINDOWS ? List.of("cmd", "/c", line) : List.of("/bin/sh", "-c", line),
+                SYSTEM == OperatingSystem.WINDOWS
+                        ? List.of("cmd", "/s", "/c", '"' + line + '"')
+                        : List.of("/bin/sh", "-c", line),
                 variables,
                 input);
     }
 
     /** The first word of a command line, if it is the path of a file that does not exist or cannot be run. Other mistakes show only when the shell runs the line. */
     public static Optional<String> missingScript(String line) {
+        return missingScript(SYSTEM, line);
+    }
+
+    static Optional<String> missingScript(OperatingSystem system, String line) {
+        Matcher foreign = NOT_FOR_CMD.matcher(line);
+        if (system == OperatingSystem.WINDOWS && foreign.lookingAt()) {
+            return Optional.of(foreign.group(1));
+        }
         Matcher script = SCRIPT.matcher(line);
         return script.lookingAt() && !Files.isExecutable(Path.of(script.group(1)))
                 ? Optional.of(script.group(1))

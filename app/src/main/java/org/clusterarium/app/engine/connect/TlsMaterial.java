@@ -31,6 +31,9 @@ final class TlsMaterial {
 
     /** Whether the file has a PKCS#8 key without a password (RFC 7468, 10). With any other key, the server would seem to refuse the certificate. */
     static boolean hasReadableKey(String file) {
+        if (!new File(file).isFile()) {
+            return false;
+        }
         try (InputStream pem = new FileInputStream(file)) {
             return new String(pem.readNBytes(MAX_KEY_FILE_BYTES), StandardCharsets.ISO_8859_1)
                     .contains("BEGIN PRIVATE KEY");

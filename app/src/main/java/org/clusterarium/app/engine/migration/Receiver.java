@@ -136,7 +136,7 @@ final class Receiver implements AutoCloseable {
     }
 
     private void download(DirectSocket link, Spool spool) throws IOException {
-        try (FileChannel file = OwnerOnly.append(spool.snapshot())) {
+        try (FileChannel file = OwnerOnly.appendBytes(spool.snapshot())) {
             long bytes = new RdbDownload(link, master).receive(new OutputStream() {
                 @Override
                 public void write(int one) {

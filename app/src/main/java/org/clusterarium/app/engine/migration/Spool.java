@@ -181,7 +181,7 @@ final class Spool {
                 openSegment.close();
             }
             long start = needsNewSegment ? end : segments.last();
-            openSegment = OwnerOnly.append(segment(start));
+            openSegment = OwnerOnly.appendBytes(segment(start));
             segments.add(start);
         }
         ByteBuffer rest = ByteBuffer.wrap(bytes, 0, length);

@@ -1,9 +1,7 @@
 package org.clusterarium.app.engine.session;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashMap;
@@ -22,6 +20,7 @@ import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.SshTunnel;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
+import org.clusterarium.app.engine.storage.EditedText;
 import org.clusterarium.app.engine.storage.Keychain;
 import org.clusterarium.app.engine.storage.KnownServers;
 import org.clusterarium.app.engine.storage.OwnerOnly;
@@ -35,7 +34,6 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.text.OperatingSystem;
 import org.clusterarium.model.topology.NodeAddress;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -210,10 +208,8 @@ public record Environment(
 
     private Optional<char[]> givenPassword(Optional<Path> file, boolean ask, String name) throws IOException {
         if (file.isPresent()) {
-            try (BufferedReader lines = Files.newBufferedReader(file.get())) {
-                @Nullable String line = lines.readLine();
-                return Optional.of(line == null ? new char[0] : line.toCharArray());
-            }
+            return Optional.of(
+                    EditedText.read(file.get()).lines().findFirst().orElse("").toCharArray());
         }
         if (ask) {
             java.io.Console console = System.console();

@@ -128,7 +128,7 @@ public final class EventLog {
     }
 
     private void write(String lines) {
-        try (FileChannel channel = OwnerOnly.append(file)) {
+        try (FileChannel channel = OwnerOnly.appendLines(file)) {
             OwnerOnly.write(channel, lines.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             logFailure(e);

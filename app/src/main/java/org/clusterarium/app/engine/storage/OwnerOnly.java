@@ -66,7 +66,21 @@ public final class OwnerOnly {
      *
      * @throws IOException if it cannot be written
      */
-    public static FileChannel append(Path file) throws IOException {
+    public static FileChannel appendLines(Path file) throws IOException {
+        boolean isCutOff = Files.exists(file) && isCutOff(file);
+        FileChannel channel = appendBytes(file);
+        if (isCutOff) {
+            write(channel, new byte[] {'\n'});
+        }
+        return channel;
+    }
+
+    /**
+     * Opens a file for appending, and leaves its content as it is; creates file and folder if necessary.
+     *
+     * @throws IOException if it cannot be written
+     */
+    public static FileChannel appendBytes(Path file) throws IOException {
         if (!Files.exists(file)) {
             Path around = file.toAbsolutePath().getParent();
             if (around != null) {
@@ -74,15 +88,10 @@ public final class OwnerOnly {
             }
             create(file);
         }
-        boolean isCutOff = isCutOff(file);
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
-        if (isCutOff) {
-            write(channel, new byte[] {'\n'});
-        }
-        return channel;
+        return FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
     }
 
-    /** Writes all bytes, or throws. {@link #append} terminates a partly written line when the file is opened again. */
+    /** Writes all bytes, or throws. {@link #appendLines} terminates a partly written line when the file is opened again. */
     public static void write(FileChannel channel, byte[] bytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         while (buffer.hasRemaining()) {

@@ -30,7 +30,7 @@ class OwnerOnlyTest {
     void newFoldersAreClosedAndSharedOnesStayAsTheyAre() throws IOException {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path inner = folder.resolve("state/audit");
-        try (FileChannel file = OwnerOnly.append(inner.resolve("log"))) {
+        try (FileChannel file = OwnerOnly.appendLines(inner.resolve("log"))) {
             assertThat(file.isOpen()).isTrue();
         }
         assertThat(permissions(folder)).isEqualTo("rwxr-xr-x");

@@ -306,6 +306,8 @@ public final class BackupFiles {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, pattern)) {
                 files.forEach(found::add);
             }
+            // macOS keeps the attributes of a file in such a companion, where the file system has none
+            found.removeIf(file -> file.getFileName().toString().startsWith("._"));
         }
         Collections.sort(found);
         return found;

@@ -135,7 +135,8 @@ public final class OperationService implements SessionWork {
                 .filter(last -> plan.kind() == PlanKind.UNDO && !plan.moves().isEmpty())
                 .map(last -> last.state().phase() == OperationPhase.CANCELLED
                         ? last.rollbackDoubts(last.recovery(views), now)
-                        : last.recovery(views).incompleteness().stream().toList())
+                        : last.recovery(views).incompleteness(last.state()).stream()
+                                .toList())
                 .orElse(List.of());
         OperationRun next = OperationRun.begin(context, journals, plan, now, options, pace, OperationListener.NONE);
         return launchOrRelease(next, () -> {

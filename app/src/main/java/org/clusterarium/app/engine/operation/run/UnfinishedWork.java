@@ -136,7 +136,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         recovery.steps().stream()
                 .filter(advice -> advice.step().move().isPresent())
                 .forEach(advice -> doubts.addAll(advice.doubts(state.operation().before(), now)));
-        recovery.incompleteness().ifPresent(doubts::add);
+        recovery.incompleteness(state).ifPresent(doubts::add);
         return doubts;
     }
 
@@ -223,8 +223,9 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     }
 
     private Optional<ServerTask> task(AtomicMove move) {
-        // a step sends its slots in parts
-        return move.findRunning(ServerTask.list(ask(move, move.poll())));
+        // a step sends its slots in parts. A task with further slots belongs to another tool
+        return move.findRunning(ServerTask.list(ask(move, move.poll())))
+                .filter(task -> task.slots().minus(move.move().slots()).isEmpty());
     }
 
     private NodeReply ask(AtomicMove move, NodeCommand command) {

@@ -209,4 +209,14 @@ class BackupFilesTest {
 
         assertThat(folder.resolve(earlier.getFileName() + ".new")).hasBinaryContent(image("REDIS0010", 0));
     }
+
+    @Test
+    void theAttributesThatMacOsPutsBesideAFileAreNoData() throws IOException {
+        Path data = Files.write(folder.resolve("dump.rdb"), image("REDIS0009", 0));
+        Files.createFile(folder.resolve("._dump.rdb"));
+
+        assertThat(new BackupFiles(folder).shards())
+                .extracting(BackupFiles.Shard::file)
+                .containsExactly(data);
+    }
 }
