@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Stands between a client and a server and writes down what the client sends. */
 public final class TcpProxy implements AutoCloseable {
-    private final SocketAddress target;
+    private volatile SocketAddress target;
     private final ServerSocketChannel listener;
     private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
     private final Queue<SocketChannel> sockets = new ConcurrentLinkedQueue<>();
@@ -54,6 +54,11 @@ public final class TcpProxy implements AutoCloseable {
 
     public NodeAddress address() {
         return new NodeAddress("127.0.0.1", listener.socket().getLocalPort(), 0);
+    }
+
+    /** Leads new connections to another server. The open ones stay. */
+    public void leadTo(NodeAddress server) {
+        target = new InetSocketAddress(server.host(), server.port());
     }
 
     /** All that any client has sent so far. */

@@ -204,7 +204,7 @@ final class Follower implements AutoCloseable {
     private boolean copySnapshotPortion(Cursor cursor) throws IOException {
         SnapshotCopy copy = Objects.requireNonNull(cursor.copy);
         if (copy.position().bytes() == 0) {
-            copy.clear();
+            clear(cursor.spool, copy);
             commit();
         }
         Pace pace = run.progress.pace;
@@ -218,6 +218,18 @@ final class Follower implements AutoCloseable {
             cursor.copy = null;
         }
         return allowed > 0;
+    }
+
+    private void clear(Spool spool, SnapshotCopy copy) throws IOException {
+        try {
+            copy.clear();
+        } catch (MigrationException refused) {
+            if (refused.notice().kind() == Kind.SOURCE_EMPTY) {
+                // this snapshot would be refused again after the user has restored the source
+                discard(spool);
+            }
+            throw refused;
+        }
     }
 
     private boolean replay(Cursor cursor) throws IOException {
@@ -431,13 +443,11 @@ final class Follower implements AutoCloseable {
     /** Stores the stream positions in the target, even if nothing has changed: the write shows whether its masters are still the same. */
     private void checkpoint() {
         lastCheckpointMillis = Pace.millis();
-        cursors.forEach((spool, cursor) -> {
-            target.layout()
-                    .masters()
-                    .forEach(master -> replay.checkpoint(spool.number(), cursor.position(), master.slots()));
-            spool.trim();
-        });
+        cursors.forEach((spool, cursor) -> target.layout()
+                .masters()
+                .forEach(master -> replay.checkpoint(spool.number(), cursor.position(), master.slots())));
         sendQueuedWrites();
+        cursors.keySet().forEach(Spool::trim);
         target.watchMemory();
     }
 

@@ -45,15 +45,26 @@ final class Receiver implements AutoCloseable {
 
     private final Side source;
     private final NodeAddress master;
+    private final String runId;
     private final Streams streams;
     private volatile Optional<DirectSocket> connection = Optional.empty();
     private volatile boolean isClosed;
     private NodeCommand acknowledgement = ACK;
 
-    Receiver(Side source, NodeAddress master, Streams streams) {
+    Receiver(Side source, Layout.Master master, Streams streams) {
         this.source = source;
-        this.master = master;
+        this.master = master.address();
+        this.runId = master.runId();
         this.streams = streams;
+    }
+
+    /** Whether the process that it was made for is a master in this layout. */
+    boolean followsMasterOf(Layout layout) {
+        return layout.masterAt(master).filter(now -> now.runId().equals(runId)).isPresent();
+    }
+
+    boolean isClosed() {
+        return isClosed;
     }
 
     /**
@@ -77,7 +88,9 @@ final class Receiver implements AutoCloseable {
                             () -> new IOException("The server continues a stream that was not asked for"));
             spool.connected(master);
             try {
-                if (isFullSync) {
+                if (!streams.all().contains(spool)) {
+                    throw new IOException("The stream was discarded meanwhile");
+                } else if (isFullSync) {
                     download(link, spool);
                 } else if (answer.length > 1) {
                     onDisk(spool, () -> spool.continuedAs(answer[1]));

@@ -102,14 +102,18 @@ final class Streams implements AutoCloseable {
         });
     }
 
-    /** Closes the receivers of servers that are no longer masters, and starts one for each master that has none. In scan mode, it closes all. */
+    /** Closes the receivers of processes that are no longer masters, and starts one for each master that has none. In scan mode, it closes all. */
     private synchronized void attach(Layout layout) {
-        receivers.forEach((server, receiver) -> {
-            if (isScanning || layout.isComplete() && layout.masterAt(server).isEmpty()) {
+        receivers.values().forEach(receiver -> {
+            if (isScanning || layout.isComplete() && !receiver.followsMasterOf(layout)) {
                 receiver.close();
             }
         });
         failures.keySet().retainAll(layout.addresses());
+        if (receivers.values().stream().anyMatch(Receiver::isClosed)) {
+            // its spool is not free yet, and the successor of its master would have to send a snapshot
+            return;
+        }
         for (Layout.Master master : layout.masters()) {
             if (!isClosed
                     && !isScanning
@@ -121,7 +125,7 @@ final class Streams implements AutoCloseable {
                                 master.histories().contains(spool.head().replicationId()))
                         .findFirst();
                 resumable.ifPresent(resuming::add);
-                Receiver receiver = new Receiver(source, master.address(), this);
+                Receiver receiver = new Receiver(source, master, this);
                 receivers.put(master.address(), receiver);
                 Thread.ofPlatform()
                         .daemon()
@@ -148,15 +152,17 @@ final class Streams implements AutoCloseable {
                         !spool.hasSnapshot() && spool.master().isEmpty() && !resuming.contains(spool);
                 if (isBrokenFullSync) {
                     discard(spool);
-                    notBeforeMillis = Pace.millis()
-                            + Math.min(
-                                    MAX_RETRY_MILLIS,
-                                    RETRY_MILLIS << Math.min(brokenFullSyncs.incrementAndGet(), MAX_DOUBLINGS));
+                    delayNextSync();
                 }
             }
             resumable.ifPresent(resuming::remove);
             receivers.remove(master);
         }
+    }
+
+    private void delayNextSync() {
+        int doublings = Math.min(brokenFullSyncs.incrementAndGet(), MAX_DOUBLINGS);
+        notBeforeMillis = Pace.millis() + Math.min(MAX_RETRY_MILLIS, RETRY_MILLIS << doublings);
     }
 
     /** Creates the spool for a full sync that a master has started. */
@@ -176,6 +182,7 @@ final class Streams implements AutoCloseable {
             spools.put(spool.number(), spool);
             return spool;
         } catch (IOException e) {
+            delayNextSync();
             throw Folders.failed(streamsFolder, e);
         }
     }
@@ -260,13 +267,19 @@ final class Streams implements AutoCloseable {
             links.exchange(Links.each(layout.addresses(), KeyValue.ROLE)).forEach((master, replies) -> {
                 OptionalLong offset = KeyValue.offset(Links.required(master, KeyValue.ROLE, replies.getFirst()));
                 at(master)
-                        .filter(spool -> spool.hasSnapshot() && offset.isPresent())
+                        .filter(spool -> spool.hasSnapshot() && offset.isPresent() && isFollowed(master, layout))
                         .ifPresent(spool -> positions.put(spool, spool.positionOf(offset.orElseThrow())));
             });
         }
         boolean isWhole = layout.isComplete()
                 && (isScanning || positions.size() == layout.masters().size());
         return isWhole ? Optional.of(new Goal(layout, positions)) : Optional.empty();
+    }
+
+    /** False if another process answers at this address by now. The connection to a dead host stays open, and the offsets of the two have nothing in common. */
+    private boolean isFollowed(NodeAddress master, Layout layout) {
+        Receiver receiver = receivers.get(master);
+        return receiver != null && receiver.followsMasterOf(layout);
     }
 
     /** Wakes the thread that writes to the target. */

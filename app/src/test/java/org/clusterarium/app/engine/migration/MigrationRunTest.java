@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import org.clusterarium.app.support.TcpProxy;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.MigrationStatus.Difference;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -252,6 +256,55 @@ class MigrationRunTest {
                 assertThat(running.failure()).isEqualTo(Kind.SOURCE_EMPTY);
             }
             assertThat(target.content()).isEqualTo(before);
+
+            source.run(ALL_TYPES + "; SET restored 1");
+            try (Running running = new Running(folder, source, target)) {
+                running.awaitEqual(source, target);
+            }
+        }
+    }
+
+    /** The connection to a host that has lost its power stays open. */
+    @Test
+    @Tag("slow")
+    void anotherProcessAtTheAddressOfTheSourceIsFollowedAtOnce() throws Exception {
+        try (MigrationServers old = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers next = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
+                TcpProxy door = TcpProxy.to(old.seed())) {
+            old.run("SET early 1");
+            next.run("SET early 1; SET late 1");
+            List<NodeAddress> seeds = List.of(door.address());
+            try (Running running = new Running(
+                    folder, gateway -> new Side("source", "", gateway, seeds, seeds, Optional::empty), target)) {
+                running.awaitFollowing();
+
+                door.leadTo(next.seed());
+                old.ask("CLIENT", "KILL", "TYPE", "normal");
+
+                running.await("a new snapshot is sent", () -> running.notes().contains(Kind.FULL_COPY));
+                running.awaitEqual(next, target);
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theSuccessorOfAHangingSourceContinuesItsStream() throws Exception {
+        try (MigrationServers source = MigrationServers.withSentinel(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
+                Running running = new Running(folder, source, target)) {
+            running.awaitFollowing();
+            NodeAddress successor = source.all().getLast();
+
+            source.server(source.all().getFirst()).pause();
+            Await.until(
+                    "the replica takes writes",
+                    () -> source.at(successor, "SET", "late", "1").isOk());
+
+            running.await(
+                    "the write arrives", () -> target.ask("GET", "late").text().isPresent());
+            assertThat(running.notes()).doesNotContain(Kind.FULL_COPY);
         }
     }
 

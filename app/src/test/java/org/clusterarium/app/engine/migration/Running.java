@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.model.migration.Migration;
 import org.clusterarium.model.migration.MigrationException;
@@ -25,7 +26,11 @@ final class Running implements AutoCloseable {
 
     /** Starts or resumes it, as soon as all masters answer. */
     Running(Path folder, MigrationServers source, MigrationServers target, Kind... accepted) {
-        Side from = source.side(first);
+        this(folder, source::side, target, accepted);
+    }
+
+    Running(Path folder, Function<ServerGateway, Side> source, MigrationServers target, Kind... accepted) {
+        Side from = source.apply(first);
         Side to = target.side(second);
         AtomicReference<Migration> started = new AtomicReference<>();
         Await.until("the migration starts", () -> {
