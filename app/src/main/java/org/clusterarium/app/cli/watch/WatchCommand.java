@@ -197,6 +197,10 @@ public final class WatchCommand extends ServerCommand {
                 fleet.onStatus(status -> onStatus(status, notify));
                 fleet.watch(sessions.values());
                 while (!stop.await(SETTINGS_SECONDS, TimeUnit.SECONDS)) {
+                    if (!fleet.isRunning()) {
+                        throw new IllegalStateException(
+                                "An error has ended the checks, so no alarm would be sent. Start this command again.");
+                    }
                     readSuppressions();
                 }
             } finally {
@@ -305,15 +309,17 @@ public final class WatchCommand extends ServerCommand {
 
     /** Prints state changes and sends the notifications that are due. Called on the fleet's thread. */
     private void onStatus(DeploymentStatus status, Consumer<Notification> notify) {
+        List<Notification> due = policy.next(status);
+        // first, because a full pipe blocks the output
+        due.forEach(notify);
         if (printed.put(status.name(), status.state()) != status.state()) {
             printLine(status.name() + ": " + health.name(status.state()) + ". " + reason(status));
         }
-        for (Notification notification : policy.next(status)) {
+        for (Notification notification : due) {
             printLine(words.title(notification) + " " + words.summary(notification.incident()));
             if (console.json()) {
                 console.printResult(() -> IncidentDocument.of(notification, words), () -> {});
             }
-            notify.accept(notification);
         }
     }
 

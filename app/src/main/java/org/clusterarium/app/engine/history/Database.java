@@ -122,9 +122,10 @@ final class Database implements AutoCloseable {
         config.setTransactionMode(SQLiteConfig.TransactionMode.IMMEDIATE);
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+        // before it is opened, because a damaged header already fails there
+        openFileKey = fileKey();
         Connection connection = config.createConnection("jdbc:sqlite:" + file);
         open = connection;
-        openFileKey = fileKey();
         createSchemaIfMissing(connection);
         return connection;
     }

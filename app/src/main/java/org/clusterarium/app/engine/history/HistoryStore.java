@@ -37,6 +37,7 @@ import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
 import org.clusterarium.model.topology.NodeId;
+import org.slf4j.LoggerFactory;
 
 /**
  * The history in a file. Several processes can read and write it at the same time. Methods that write throw {@link IOException} if the disk is full; then
@@ -233,7 +234,9 @@ public final class HistoryStore implements History, AutoCloseable {
             try {
                 incidents.add(INCIDENTS.read(new StringReader(text)));
             } catch (MalformedTextException e) {
-                throw new IOException("An incident cannot be read: " + e.getMessage(), e);
+                // one such row would hide all others, and stop the recording
+                LoggerFactory.getLogger(HistoryStore.class)
+                        .warn("An incident of {} cannot be read: {}", deployment, e.getMessage());
             }
         }
         return incidents;

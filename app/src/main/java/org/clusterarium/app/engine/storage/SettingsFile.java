@@ -54,7 +54,8 @@ public final class SettingsFile {
             try {
                 return ConnectionJson.read(tree().path(CONNECTIONS));
             } catch (IOException e) {
-                problem.accept(keepAside(e));
+                // the file stays: a collector reads it every few seconds, also while an editor saves it
+                problem.accept(problemText(e) + ".");
             }
         }
         return List.of();
@@ -114,9 +115,13 @@ public final class SettingsFile {
         throw new IOException("not a JSON object");
     }
 
-    private String keepAside(IOException why) {
-        String problem = "The settings in " + file + " could not be read (" + firstLine(why.getMessage())
+    private String problemText(IOException why) {
+        return "The settings in " + file + " could not be read (" + firstLine(why.getMessage())
                 + "); the defaults are used";
+    }
+
+    private String keepAside(IOException why) {
+        String problem = problemText(why);
         try {
             Path bad = file.resolveSibling(file.getFileName() + BAD_SUFFIX);
             BusyFiles.move(file, bad);

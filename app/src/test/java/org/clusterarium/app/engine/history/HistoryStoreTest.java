@@ -308,4 +308,13 @@ class HistoryStoreTest {
             return one.execute(statement) ? one.getResultSet().getString(1) : "";
         }
     }
+
+    @Test
+    void aFileThatIsDamagedAtTheStartIsRenamed() throws IOException {
+        Files.writeString(file, "no database ".repeat(1_000));
+
+        store.put("shop", snapshot(START, "0-100"));
+
+        assertThat(store.deployments()).containsExactly("shop");
+    }
 }

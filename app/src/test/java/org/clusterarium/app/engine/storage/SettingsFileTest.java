@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -142,5 +143,16 @@ class SettingsFileTest {
         properties.setProperty("clusterarium.config.dir", folder.toString());
         assertThat(new Environment(properties, environment, InputStream.nullInputStream()).settingsFile())
                 .isEqualTo(folder.resolve("settings.json"));
+    }
+
+    @Test
+    void aCommandLeavesAnUnreadableFileWhereItIs(@TempDir Path settings) throws IOException {
+        Path halfSaved = Files.writeString(settings.resolve("settings.json"), "{");
+        List<String> problems = new ArrayList<>();
+
+        assertThat(new SettingsFile(halfSaved).connections(problems::add)).isEmpty();
+
+        assertThat(problems).hasSize(1);
+        assertThat(halfSaved).hasContent("{");
     }
 }

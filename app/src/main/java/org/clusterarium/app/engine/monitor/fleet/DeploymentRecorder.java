@@ -125,7 +125,10 @@ final class DeploymentRecorder {
             return;
         }
         DeploymentStatus now = status.get();
-        if (lock.isEmpty() && !takeOver(now)) {
+        // a window that waits for its password must not keep the collector from recording
+        boolean hasNews =
+                !now.snapshot().topology().nodes().isEmpty() || !now.incidents().isEmpty();
+        if (lock.isEmpty() && !(hasNews && takeOver(now))) {
             // keep only the newest change, for when this process takes over
             while (changes.size() > 1) {
                 changes.poll();
@@ -135,6 +138,7 @@ final class DeploymentRecorder {
         if (nowMicros / MINUTE_MICROS != lastMetricsMinute) {
             lastMetricsMinute = nowMicros / MINUTE_MICROS;
             session.metrics().thenAccept(nodes -> queueMinute(new Readings(nowMicros, nodes, session.ownCommands())));
+            repeatForNewFile(now);
         }
         put(now.incidents());
         for (DeploymentSnapshot next = changes.peek(); next != null; next = changes.peek()) {
@@ -148,6 +152,15 @@ final class DeploymentRecorder {
         boolean mayCount = now.snapshot().topology().has(Capability.SLOTS)
                 && now.snapshot().health().ok();
         slots.step(nowMicros, mayCount, sample -> store.put(session.name(), sample));
+    }
+
+    /** The file may have been deleted, or renamed because it was damaged. The new one needs the present state. */
+    private void repeatForNewFile(DeploymentStatus now) throws IOException {
+        if (changes.isEmpty()
+                && store.snapshotAt(session.name(), Long.MAX_VALUE).isEmpty()) {
+            written.clear();
+            enqueue(changes, now.snapshot());
+        }
     }
 
     private void put(List<Incident> incidents) throws IOException {
@@ -193,7 +206,7 @@ final class DeploymentRecorder {
                     store.incidents(session.name(), from - DeploymentStatus.SAME_START_MICROS, Long.MAX_VALUE)) {
                 continueOrEndIncident(stored, now);
             }
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             taken.get().close();
             throw e;
         }

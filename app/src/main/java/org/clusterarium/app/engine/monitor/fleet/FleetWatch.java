@@ -82,6 +82,11 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         return all;
     }
 
+    /** False after an error such as a lack of memory has ended the evaluation. The statuses then never change again. */
+    public boolean isRunning() {
+        return thread.isAlive();
+    }
+
     private void run() {
         HeapTrimmer heap = new HeapTrimmer();
         while (!isClosed) {

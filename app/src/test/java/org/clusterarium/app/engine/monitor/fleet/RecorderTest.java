@@ -6,6 +6,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -32,18 +36,23 @@ import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The window and the collector watch the same deployment, and either of them may end or be killed. */
 class RecorderTest {
     private static final String NAME = "orders";
     private static final long MINUTE = 60_000_000;
+    private static final ClusterTopology ONE_SERVER = ClusterNodesParser.parse(
+            "07c37dfeb235213a872192d90877d0cd55635b91 127.0.0.1:1@10001 myself,master - 0 0 1 connected\n");
 
     @TempDir
     private Path folder;
@@ -70,11 +79,16 @@ class RecorderTest {
     private Recorder recorder(Incident... seen) {
         Recorder recorder = new Recorder(file(), complaints::add);
         recorder.follow(session);
+        recorder.note(status(ONE_SERVER, seen));
+        return recorder;
+    }
+
+    private DeploymentStatus status(ClusterTopology servers, Incident... seen) {
         DeploymentSnapshot now = new DeploymentSnapshot(
-                start + MINUTE, ClusterTopology.EMPTY, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
+                start + MINUTE, servers, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
         HealthVerdict standing = new HealthVerdict(
                 Health.of(List.of(), Health.Circumstances.DEFAULT), AlarmSuppression.NONE, false, OptionalLong.empty());
-        recorder.note(new DeploymentStatus(
+        return new DeploymentStatus(
                 NAME,
                 standing,
                 start,
@@ -82,8 +96,7 @@ class RecorderTest {
                 Figures.of(now, Optional.empty()),
                 List.of(),
                 List.of(seen),
-                RecordedDay.NONE));
-        return recorder;
+                RecordedDay.NONE);
     }
 
     private static Incident open(long since) {
@@ -138,5 +151,52 @@ class RecorderTest {
             awaitOnly(recorder, open(start));
         }
         assertThat(complaints).hasSize(1);
+    }
+
+    @Test
+    void aWindowThatSeesNothingLeavesTheRecordingToTheCollector() throws IOException {
+        try (HistoryStore store = new HistoryStore(file(), Clock.systemUTC())) {
+            DeploymentRecorder window = new DeploymentRecorder(session, store, file(), Runnable::run);
+            window.note(status(ClusterTopology.EMPTY));
+            window.write(start);
+
+            try (Recorder collector = recorder(open(start))) {
+                awaitOnly(collector, open(start));
+            }
+            window.close();
+        }
+    }
+
+    @Test
+    void anUnreadableIncidentDoesNotStopTheRecording() throws IOException, SQLException {
+        try (HistoryStore store = new HistoryStore(file(), Clock.systemUTC())) {
+            store.put(NAME, open(start - MINUTE));
+        }
+        try (Connection database = DriverManager.getConnection("jdbc:sqlite:" + file());
+                Statement damage = database.createStatement()) {
+            damage.executeUpdate("update incident set data = 'x'");
+        }
+        try (Recorder next = recorder(open(start))) {
+            awaitOnly(next, open(start));
+        }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file cannot be deleted there")
+    void aNewFileGetsThePresentState() throws IOException {
+        try (HistoryStore store = new HistoryStore(file(), Clock.systemUTC())) {
+            DeploymentRecorder recorder = new DeploymentRecorder(session, store, file(), Runnable::run);
+            recorder.note(status(ONE_SERVER, open(start)));
+            recorder.write(start);
+            for (String part : List.of("", "-wal", "-shm")) {
+                Files.deleteIfExists(Path.of(file() + part));
+            }
+
+            recorder.write(start + MINUTE);
+
+            assertThat(store.snapshotAt(NAME, Long.MAX_VALUE)).isPresent();
+            assertThat(store.incidents(NAME, 0, Long.MAX_VALUE)).containsExactly(open(start));
+            recorder.close();
+        }
     }
 }
