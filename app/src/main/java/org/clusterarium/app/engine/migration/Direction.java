@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.migration;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,6 +33,7 @@ final class Direction implements AutoCloseable {
 
     private final AtomicLong rounds = new AtomicLong();
     private @Nullable Follower follower;
+    private List<String> replicationIds = List.of();
     private volatile boolean isReady;
     private volatile boolean isCopying;
     private volatile long caughtUpMillis = Pace.millis();
@@ -91,6 +93,7 @@ final class Direction implements AutoCloseable {
                 follower = new Follower(this);
                 comparison.requestPass();
             }
+            compareAfterFailover();
             boolean hasMore = follower.step();
             rounds.incrementAndGet();
             isCopying = follower.isCopying();
@@ -106,6 +109,17 @@ final class Direction implements AutoCloseable {
         } catch (MigrationException e) {
             resetFollower();
             throw e;
+        }
+    }
+
+    /** A successor continues the stream of its master, but may hold other keys, for example if it took writes as a replica. */
+    private void compareAfterFailover() {
+        List<String> now = streams.all().stream()
+                .map(spool -> spool.head().replicationId())
+                .toList();
+        if (!now.equals(replicationIds)) {
+            replicationIds = now;
+            comparison.requestPass();
         }
     }
 

@@ -290,6 +290,26 @@ class MigrationRunTest {
 
     @Test
     @Tag("slow")
+    void aSuccessorThatContinuesTheStreamIsComparedToo() throws Exception {
+        try (MigrationServers source = MigrationServers.withSentinel(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
+                Running running = new Running(folder, source, target)) {
+            NodeAddress successor = source.all().getLast();
+            running.awaitFollowing();
+            source.at(successor, "CONFIG", "SET", "replica-read-only", "no");
+            assertThat(source.at(successor, "SET", "local", "1").isOk()).isTrue();
+
+            source.server(source.all().getFirst()).kill();
+
+            running.await(
+                    "the key that no stream has arrives",
+                    () -> target.ask("GET", "local").text().isPresent());
+            assertThat(running.notes()).doesNotContain(Kind.FULL_COPY);
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void theSuccessorOfAHangingSourceContinuesItsStream() throws Exception {
         try (MigrationServers source = MigrationServers.withSentinel(TestServer.REDIS_7);
                 MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
