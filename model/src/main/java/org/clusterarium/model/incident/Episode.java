@@ -130,6 +130,7 @@ final class Episode {
                 Stream.concat(
                                 gap.filter(fact -> fact.timeMicros() == startMicros.orElseThrow()).stream(),
                                 certain.stream().flatMap(Symptom::facts))
+                        .distinct()
                         .sorted(Comparator.comparingLong(IncidentFact::timeMicros))
                         .toList(),
                 addresses));

@@ -97,7 +97,7 @@ public sealed interface IncidentFact {
     record NotWatched(long timeMicros) implements IncidentFact {}
 
     /**
-     * The program has not watched for a while, for example because the computer slept. The facts of this moment began at an unknown time within that gap.
+     * The program has not watched for a while, for example because the computer slept or no server could be read. The facts of this moment began at an unknown time within that gap.
      *
      * @param timeMicros the end of the gap
      * @param fromMicros the last poll before it; 0 if there was none, or if it did not show the servers at work

@@ -111,6 +111,8 @@ public final class IncidentTracker {
                 if (!now.snapshot().restartedSince(last.snapshot()).isEmpty()) {
                     noAnswer.ifPresent(Symptom::confirm);
                 }
+                noAnswer.filter(symptom -> symptom.isCertain() && gap.isEmpty())
+                        .ifPresent(symptom -> nodes.noteEndOfSilence(symptom.sinceMicros(), changeMicros));
                 noAnswer.ifPresent(symptom -> symptom.end(changeMicros));
                 noAnswer = Optional.empty();
                 nodes.note(last, now, changeMicros, answers.earliestMicros());

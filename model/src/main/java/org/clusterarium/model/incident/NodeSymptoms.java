@@ -34,6 +34,8 @@ final class NodeSymptoms {
     private final Consumer<Symptom> report;
     /** When watching went on after the last gap. No new symptom is dated earlier. */
     private long gapEndMicros = Long.MIN_VALUE;
+    /** The last silence of all servers, from the poll that ended it. */
+    private Optional<IncidentFact.Gap> silenceOfAll = Optional.empty();
     /** The symptom of each lost server: one that does not answer, or that its peers report as down. */
     private final Map<NodeId, Symptom> lost = new HashMap<>();
 
@@ -107,6 +109,11 @@ final class NodeSymptoms {
         lastAnswered.topology().masters().stream()
                 .filter(lastAnswered.topology()::isServing)
                 .forEach(master -> keyCounts.remember(master.id(), lastAnswered));
+    }
+
+    /** Notes that servers answer again, after a silence long enough for a whole failover. */
+    void noteEndOfSilence(long sinceMicros, long untilMicros) {
+        silenceOfAll = Optional.of(new IncidentFact.Gap(untilMicros, sinceMicros));
     }
 
     /** Whether a server is lost whose failure was seen. */
@@ -367,16 +374,19 @@ final class NodeSymptoms {
     }
 
     private void reportTakeover(NodeId replica, NodeId master, PollResult now, long changeMicros) {
-        Objects.requireNonNull(lost.get(master)).confirm();
+        long failureMicros = Objects.requireNonNull(lost.get(master)).confirm().sinceMicros();
         takeoverMicros = changeMicros;
+        Optional<IncidentFact.Gap> unseen =
+                silenceOfAll.filter(gap -> gap.timeMicros() == changeMicros && failureMicros == changeMicros);
         // no poll has seen the length of an outage that ended within a gap
         unserved.forEach((node, symptom) -> {
-            if (node.id().equals(master) && changeMicros != gapEndMicros) {
+            if (node.id().equals(master) && changeMicros != gapEndMicros && unseen.isEmpty()) {
                 symptom.confirm();
             }
         });
         endRefusal(master, now, changeMicros);
         begin(Symptom.ofEvent(HealthState.OUTAGE, new IncidentFact.TookOver(changeMicros, replica, master)));
+        unseen.ifPresent(gap -> begin(Symptom.ofEvent(HealthState.HEALTHY, gap)));
     }
 
     /** Ends the outage of a master that was replaced, unless the cluster is still down for its slots. */

@@ -484,6 +484,21 @@ class IncidentTrackerTest {
     }
 
     @Test
+    void aFailoverWhileNoServerCouldBeReadHasNoInventedTimeOrLength() {
+        poll(30);
+        dead = Set.of(M1, M2, M3, R1, R2, R3);
+        long lost = poll(40);
+        dead = Set.of(M2);
+        topology = Sample.failedOver();
+        flag(M2);
+        long back = poll(10);
+
+        assertThat(only().facts()).contains(new IncidentFact.Gap(back, lost));
+        assertThat(only().refusalMicros()).isEmpty();
+        assertThat(only().hadUnseenOutage()).isTrue();
+    }
+
+    @Test
     void aSleepInWhichNothingChangesIsNoIncidentButANewRiskAfterItIs() {
         findings = List.of(RISK);
         poll(30);

@@ -18,9 +18,10 @@ import org.clusterarium.model.incident.Incident;
  */
 public record Review(
         Optional<Span> span, Chart chart, Chronicle chronicle, Optional<List<SlotSample>> slots, long nowMicros) {
-    /** Orders incidents by their worst state; among equals, lost data comes first, and then the longest refusal of writes. */
-    public static final Comparator<Incident> WORST_FIRST =
-            Comparator.comparing(Incident::worst).thenComparingLong(incident -> -harm(incident));
+    /** Orders incidents by their worst state; among equals, lost data comes first, then the longest refusal of writes, then the longest silence. */
+    public static final Comparator<Incident> WORST_FIRST = Comparator.comparing(Incident::worst)
+            .thenComparingLong(incident -> -harm(incident))
+            .thenComparingLong(incident -> -silenceMicros(incident));
 
     /** The newest first. */
     public List<Incident> incidents() {
@@ -41,7 +42,7 @@ public record Review(
                         .allMatch(stretch -> stretch.startMicros() >= micros);
     }
 
-    /** The incident with the worst state; among equals, one that lost keys, then the one that refused writes longest, then the newest. */
+    /** The first incident by {@link #WORST_FIRST}; among equals, the newest. */
     public Optional<Incident> worst() {
         return incidents().stream().min(WORST_FIRST);
     }
@@ -60,5 +61,11 @@ public record Review(
                         || incident.splitBrain().isPresent()
                 ? Long.MAX_VALUE
                 : incident.refusalMicros().orElse(0);
+    }
+
+    private static long silenceMicros(Incident incident) {
+        return incident.silence().isPresent() && incident.endMicros().isEmpty()
+                ? Long.MAX_VALUE
+                : incident.longerSilenceMicros().orElse(0);
     }
 }

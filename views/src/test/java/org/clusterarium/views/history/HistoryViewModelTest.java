@@ -55,6 +55,17 @@ class HistoryViewModelTest {
     }
 
     @Test
+    void theLongerOfTwoSilencesIsWorse() {
+        List<Incident> newestFirst = Stream.of(31_000_000L, 45_000_000L)
+                .map(OptionalLong::of)
+                .map(end ->
+                        new Incident(0, end, HealthState.UNKNOWN, List.of(new IncidentFact.NoAnswer(0, end)), Map.of()))
+                .toList();
+
+        assertThat(newestFirst.stream().min(Review.WORST_FIRST)).contains(newestFirst.getLast());
+    }
+
+    @Test
     void aSplitBrainIsWorseThanARefusalOfWrites() {
         OptionalLong end = OptionalLong.of(30_000_000);
         Incident refusal =
