@@ -51,6 +51,8 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         SSH_HOST_CHANGED,
         /** A line of known_hosts says that the SSH server's key is not to be trusted any more. */
         SSH_HOST_REVOKED,
+        /** The file of the private key is missing, has no private key, or has another password. */
+        SSH_KEY_FILE,
         SSH_LOGIN,
         SSH_FAILED,
         /** The tunnel works, but the SSH server cannot connect to the node. */
@@ -93,7 +95,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         public boolean isOfAccess() {
             return switch (this) {
                 case TLS_UNTRUSTED, TLS_WRONG_NAME, TLS_EXPIRED, TLS_CLIENT_CERTIFICATE, TLS_FILE -> true;
-                case SSH_HOST_UNKNOWN, SSH_HOST_CHANGED, SSH_HOST_REVOKED, SSH_LOGIN, SSH_FAILED -> true;
+                case SSH_HOST_UNKNOWN, SSH_HOST_CHANGED, SSH_HOST_REVOKED, SSH_KEY_FILE, SSH_LOGIN, SSH_FAILED -> true;
                 default -> isLoginFailure();
             };
         }

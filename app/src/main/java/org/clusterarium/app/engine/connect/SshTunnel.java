@@ -282,8 +282,23 @@ public final class SshTunnel implements Tunnel {
             return fresh;
         } catch (IOException e) {
             fresh.close(true);
-            throw hostKeyRejection.orElseGet(() -> trouble(e, true));
+            throw hostKeyRejection.or(this::unreadableKey).orElseGet(() -> trouble(e, true));
         }
+    }
+
+    /** The library reports a key that it cannot load as a login that the server has refused. */
+    private Optional<TroubleException> unreadableKey() {
+        if (settings.keyFile().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            if (client.getKeyIdentityProvider().loadKeys(null).iterator().hasNext()) {
+                return Optional.empty();
+            }
+        } catch (IOException | GeneralSecurityException | RuntimeException unreadable) {
+            // its message can quote the file, so only the name is reported
+        }
+        return Optional.of(new TroubleException(TroubleKind.SSH_KEY_FILE, settings.keyFile()));
     }
 
     private static TroubleException trouble(Exception failure, boolean connected) {

@@ -124,8 +124,30 @@ public class SshTunnelTest {
         }
     }
 
+    @Test
+    void aKeyThatCannotBeReadIsNoRefusedLogin(@TempDir Path folder) throws Exception {
+        KeyPair hostKey = keyPair();
+        KeyPair stranger = keyPair();
+        Path refused = folder.resolve("id");
+        try (java.io.OutputStream out = Files.newOutputStream(refused)) {
+            OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(stranger, "test", null, out);
+        }
+        Path publicKey = Files.writeString(folder.resolve("id.pub"), PublicKeyEntry.toString(stranger.getPublic()));
+        try (SshServer server = server(0, hostKey, keyPair())) {
+            String known = knownHosts(folder, server.getPort(), hostKey).toString();
+
+            assertThat(List.of(folder.resolve("missing"), publicKey, refused))
+                    .map(key ->
+                            trouble(new SshSettings("127.0.0.1", server.getPort(), "ann", key.toString(), known), ""))
+                    .containsExactly(TroubleKind.SSH_KEY_FILE, TroubleKind.SSH_KEY_FILE, TroubleKind.SSH_LOGIN);
+        }
+    }
+
     private static TroubleKind trouble(int port, Path knownHosts, String password) {
-        SshSettings ssh = new SshSettings("127.0.0.1", port, "ann", "", knownHosts.toString());
+        return trouble(new SshSettings("127.0.0.1", port, "ann", "", knownHosts.toString()), password);
+    }
+
+    private static TroubleKind trouble(SshSettings ssh, String password) {
         ConnectionSettings settings = ConnectionSettings.to("test", List.of(new NodeAddress("127.0.0.1", 1, 0)));
         return ConnectionTester.test(
                         settings.withSsh(ssh),

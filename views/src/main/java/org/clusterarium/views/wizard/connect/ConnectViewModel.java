@@ -267,9 +267,9 @@ public final class ConnectViewModel {
                         user.get().isBlank() ? parsed.user() : user.get().strip(),
                         new TlsSettings(
                                 tls.get(),
-                                caFile.get().strip(),
-                                certificateFile.get().strip(),
-                                keyFile.get().strip(),
+                                fileName(caFile),
+                                fileName(certificateFile),
+                                fileName(keyFile),
                                 serverName.get().strip(),
                                 verification.get()),
                         sshSettings(),
@@ -301,6 +301,14 @@ public final class ConnectViewModel {
         return Secrets.typed(password.get(), sshPassword.get(), sentinelPassword.get());
     }
 
+    /** No shell reads these fields, so the form itself takes a leading {@code ~} for the home folder. */
+    private static String fileName(StringProperty field) {
+        String typed = field.get().strip();
+        return typed.startsWith("~/") || typed.startsWith("~\\")
+                ? System.getProperty("user.home") + typed.substring(1)
+                : typed;
+    }
+
     private SshSettings sshSettings() {
         if (!ssh.get()) {
             return SshSettings.NONE;
@@ -314,12 +322,7 @@ public final class ConnectViewModel {
         NodeAddress server = SeedText.parse(typed.substring(at + 1) + (hasPort ? "" : ":" + SshSettings.DEFAULT_PORT))
                 .seeds()
                 .get(0);
-        return new SshSettings(
-                server.host(),
-                server.port(),
-                typed.substring(0, at),
-                sshKeyFile.get().strip(),
-                "");
+        return new SshSettings(server.host(), server.port(), typed.substring(0, at), fileName(sshKeyFile), "");
     }
 
     private void fill(ConnectionSettings settings) {

@@ -152,6 +152,18 @@ class ConnectViewModelTest {
     }
 
     @Test
+    void aTildeBeforeAFileNameMeansTheHomeFolder() {
+        dialog.seeds().set("localhost:6380");
+        dialog.ssh().set(true);
+        dialog.sshServer().set("ann@jump");
+        dialog.sshKeyFile().set("~/.ssh/id_ed25519");
+        dialog.caFile().set("~ca.pem");
+
+        assertThat(dialog.settings().ssh().keyFile()).isEqualTo(System.getProperty("user.home") + "/.ssh/id_ed25519");
+        assertThat(dialog.settings().tls().caFile()).isEqualTo("~ca.pem");
+    }
+
+    @Test
     void aSavedConnectionIsOpenedWithTheSecretsOfTheKeychain() {
         desk.answer = report(Optional.empty());
         ConnectionSettings shop = ConnectionSettings.to("shop", List.of(SEED)).withLabel(ConnectionLabel.PROD);
