@@ -31,35 +31,36 @@
     <page.javascript>false</page.javascript>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-    <!-- embedded-node overrides this with 17: the node jar runs on the machine's default java -->
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- the Java on which Maven runs; that of the PATH can be an older one -->
+    <java.command>${java.home}/bin/java</java.command>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <atlantafx.version>2.1.0</atlantafx.version>
+    <atlantafx.version>3.0.0</atlantafx.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <controlsfx.version>11.2.4</controlsfx.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <controlsfx.version>11.2.7</controlsfx.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <commonmark.version>0.33.0</commonmark.version>
     <ikonli.version>12.4.0</ikonli.version>
-    <jackson.version>2.22.4</jackson.version>
-    <javafx.version>26.0.2</javafx.version>
-    <jedis.version>7.2.0</jedis.version>
+    <jackson.version>3.3.1</jackson.version>
+    <javafx.version>27.0.1.1</javafx.version>
+    <jedis.version>8.0.2</jedis.version>
     <jfreechart-fx.version>2.0.2</jfreechart-fx.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <lettuce.version>7.7.0.RELEASE</lettuce.version>
-    <msgpack.version>0.9.12</msgpack.version>
-    <netty.version>4.2.20.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <msgpack.version>0.9.15</msgpack.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
     <java-keyring.version>1.0.4</java-keyring.version>
     <slf4j.version>2.0.20</slf4j.version>
     <luaj.version>3.0.1</luaj.version>
     <sqlite.version>3.55.0.0</sqlite.version>
-    <sshd.version>2.20.1</sshd.version>
+    <sshd.version>2.21.0</sshd.version>
     <test.forks>2</test.forks>
     <!-- everywhere the same, and in src-test it begins with the longest, so that both processes end together -->
     <test.order>reversealphabetical</test.order>
@@ -195,13 +196,13 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
       </dependency>
       <dependency>
         <groupId>org.msgpack</groupId>
-        <artifactId>jackson-dataformat-msgpack</artifactId>
+        <artifactId>msgpack-core</artifactId>
         <version>${msgpack.version}</version>
       </dependency>
       <dependency>
@@ -307,39 +308,14 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <fork>true</fork>
-            <!-- javac begins with a heap of 8 MB. A larger one saves a third of the time of its garbage collections -->
-            <meminitial>1g</meminitial>
-            <!-- javac is over before the second compiler pays: without it a build takes half the processor time -->
-            <compilerArgs>
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-            </compilerArgs>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
           </configuration>
-          <executions>
-            <execution>
-              <!-- the jar plugin reads module descriptors with the JDK that runs Maven, which may be 17 -->
-              <id>module-descriptor</id>
-              <!-- not later: after a plain "mvn compile", the descriptor of Java 25 would count as up to date -->
-              <phase>compile</phase>
-              <goals>
-                <goal>compile</goal>
-              </goals>
-              <configuration>
-                <release>17</release>
-                <includes>
-                  <include>module-info.java</include>
-                </includes>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -368,41 +344,47 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.0</version>
+          <version>2.11.1</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
-            <!-- Maven prints this where no such JDK is installed -->
-            <id>Install JDK 25: see docs/install.md</id>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[25,)</version>
-              <!-- select it even if Maven runs on it: the exec plugin would otherwise start the java of the PATH -->
-              <useJdk>Never</useJdk>
+              <rules>
+                <requireJavaVersion>
+                  <version>[${maven.compiler.release},)</version>
+                  <message>Maven must run on JDK ${maven.compiler.release} or newer, not on ${java.version}. Set JAVA_HOME: see docs/install.md.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>The build needs Maven 3.10 or newer, not ${maven.version}: see docs/install.md.</message>
+                </requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -411,21 +393,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <compilerArgs combine.children="append">
+          <compilerArgs>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/src/test/java/.* ${lint.args} -XepOpt:NullAway:AnnotatedPackages=org.clusterarium -Xep:NullAway:ERROR -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:DefaultCharset:ERROR -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:EffectivelyPrivate:OFF -Xep:MissingOverride:ERROR -Xep:ImmutableEnumChecker:OFF</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -543,10 +515,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-              </compilerArgs>
+              <compilerArgs combine.self="override" />
               <annotationProcessorPaths combine.self="override" />
             </configuration>
           </plugin>
@@ -574,10 +543,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-              </compilerArgs>
+              <compilerArgs combine.self="override" />
               <annotationProcessorPaths combine.self="override" />
             </configuration>
           </plugin>
@@ -680,10 +646,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-              </compilerArgs>
+              <compilerArgs combine.self="override" />
               <annotationProcessorPaths combine.self="override" />
             </configuration>
           </plugin>

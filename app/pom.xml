@@ -44,17 +44,12 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
-      <version>${jackson.version}</version>
-    </dependency>
-    <dependency>
       <groupId>org.msgpack</groupId>
-      <artifactId>jackson-dataformat-msgpack</artifactId>
+      <artifactId>msgpack-core</artifactId>
     </dependency>
     <dependency>
       <groupId>com.github.javakeyring</groupId>
@@ -230,7 +225,7 @@
             </goals>
             <configuration>
               <skip>${release.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.command}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>--module-path=${project.build.directory}/dist/lib</argument>
@@ -249,7 +244,7 @@
             </goals>
             <configuration>
               <skip>${release.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.command}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>--module-path=${project.build.directory}/dist/lib</argument>
@@ -268,7 +263,7 @@
             </goals>
             <configuration>
               <skip>${startCache.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.command}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/build/ModernClasses.java</argument>
@@ -311,7 +306,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Prun: starts what was just packaged, on the JDK of the toolchain -->
+      <!-- mvn -Prun: starts what was just packaged -->
       <id>run</id>
       <build>
         <plugins>
@@ -326,7 +321,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.command}</executable>
                   <arguments>
                     <argument>@${project.build.directory}/dist/conf/jvm.options</argument>
                     <argument>-Dclusterarium.demo.dir=${project.build.directory}/demo</argument>

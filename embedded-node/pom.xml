@@ -9,10 +9,6 @@
   <artifactId>clusterarium-embedded-node</artifactId>
   <name>Clusterarium embedded-node</name>
 
-  <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.clusterarium</groupId>
@@ -42,17 +38,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- the whole module is compiled for Java 17 already -->
-            <id>module-descriptor</id>
-            <phase>none</phase>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
@@ -61,7 +46,7 @@
               <classpathPrefix>lib/</classpathPrefix>
               <mainClass>org.clusterarium.embeddednode.driver.Main</mainClass>
             </manifest>
-            <!-- without it netty on Java 24 and later reads ready sockets in the order of a hash table: see Main -->
+            <!-- without it netty reads ready sockets in the order of a hash table: see Main -->
             <manifestEntries>
               <Add-Opens>java.base/sun.nio.ch</Add-Opens>
             </manifestEntries>

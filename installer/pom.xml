@@ -19,22 +19,22 @@
     <dependency>
       <groupId>org.apache.xmlgraphics</groupId>
       <artifactId>batik-transcoder</artifactId>
-      <version>1.19</version>
+      <version>1.20</version>
     </dependency>
     <dependency>
       <groupId>org.apache.xmlgraphics</groupId>
       <artifactId>batik-codec</artifactId>
-      <version>1.19</version>
+      <version>1.20</version>
     </dependency>
     <dependency>
       <groupId>com.twelvemonkeys.imageio</groupId>
       <artifactId>imageio-bmp</artifactId>
-      <version>3.13.0</version>
+      <version>3.15.3</version>
     </dependency>
     <dependency>
       <groupId>com.twelvemonkeys.imageio</groupId>
       <artifactId>imageio-icns</artifactId>
-      <version>3.13.0</version>
+      <version>3.13.1</version>
     </dependency>
   </dependencies>
 
@@ -77,7 +77,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.command}</executable>
                   <environmentVariables>
                     <!-- read by dpkg-deb: the strongest compression costs minutes and saves 4 MB -->
                     <DPKG_DEB_COMPRESSOR_LEVEL>3</DPKG_DEB_COMPRESSOR_LEVEL>

@@ -38,7 +38,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.command}</executable>
                   <arguments>
                     <argument>-Xmx1g</argument>
                     <argument>-Dglass.platform=Headless</argument>

@@ -23,6 +23,9 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - id: pages
         uses: actions/configure-pages@v5
       - run: mvn -B -ntp -Prelease package -DskipTests -pl app -am "-Dpage.address=$ADDRESS"

@@ -21,13 +21,19 @@ jobs:
     timeout-minutes: 120
     steps:
       - name: What a plain Debian lacks
-        run: apt-get update -qq && apt-get install -y -qq bzip2 ca-certificates curl git maven procps xz-utils
+        run: apt-get update -qq && apt-get install -y -qq bzip2 ca-certificates curl git libatomic1 procps xz-utils
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: .node-version
       - name: micromamba, with which .ci/servers gets Redis 8.8 and src-test/windows its JDK
         uses: mamba-org/setup-micromamba@v2
         with:
@@ -54,6 +60,12 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: .node-version
       - run: mvn -B -ntp --fail-at-end verify
       - uses: actions/upload-artifact@v4
         if: failure()

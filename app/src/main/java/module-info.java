@@ -2,8 +2,6 @@
 @org.jspecify.annotations.NullMarked
 module org.clusterarium.app {
     requires static org.jspecify;
-    requires com.fasterxml.jackson.databind;
-    requires com.fasterxml.jackson.datatype.jdk8;
     requires info.picocli;
     requires io.netty.buffer;
     requires io.netty.common;
@@ -11,7 +9,6 @@ module org.clusterarium.app {
     requires io.netty.transport;
     // lettuce is an automatic module and cannot name what it needs of netty
     requires io.netty.resolver.dns;
-    requires jackson.dataformat.msgpack;
     requires java.desktop;
     requires java.keyring;
     requires java.sql;
@@ -19,6 +16,7 @@ module org.clusterarium.app {
     requires jdk.httpserver;
     requires jdk.unsupported;
     requires lettuce.core;
+    requires msgpack.core;
     requires org.apache.sshd.osgi;
     requires org.bouncycastle.provider;
     requires org.clusterarium.model;
@@ -26,61 +24,62 @@ module org.clusterarium.app {
     requires org.clusterarium.views;
     requires org.slf4j;
     requires org.xerial.sqlitejdbc;
+    requires tools.jackson.databind;
 
     // the records of a report are copied with invented names
     opens org.clusterarium.app.report to
             org.clusterarium.model;
     opens org.clusterarium.app.cli to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.cli.base to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.cli.cluster to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.cli.incident to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.cli.keys to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.cli.lab to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.cli.migrate to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.cli.operation to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.cli.sentinel to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.cli.sim to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.cli.watch to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             info.picocli;
     opens org.clusterarium.app.launch to
-            com.fasterxml.jackson.databind;
+            tools.jackson.databind;
     opens org.clusterarium.app.collector to
-            com.fasterxml.jackson.databind;
+            tools.jackson.databind;
     opens org.clusterarium.app.engine.monitor.fleet to
-            com.fasterxml.jackson.databind;
+            tools.jackson.databind;
     opens org.clusterarium.app.engine.keys to
-            com.fasterxml.jackson.databind;
+            tools.jackson.databind;
     opens org.clusterarium.app.engine.operation.backup to
-            com.fasterxml.jackson.databind;
+            tools.jackson.databind;
     opens org.clusterarium.app.page to
-            com.fasterxml.jackson.databind;
+            tools.jackson.databind;
     opens org.clusterarium.app.engine.storage to
-            com.fasterxml.jackson.databind;
+            tools.jackson.databind;
     opens org.clusterarium.app.engine.history to
             org.clusterarium.model;
     opens org.clusterarium.app.window to
-            com.fasterxml.jackson.databind,
+            tools.jackson.databind,
             org.clusterarium.views;
 
     uses org.clusterarium.app.launch.CommandRunner;

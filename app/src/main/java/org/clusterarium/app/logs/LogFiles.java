@@ -1,8 +1,5 @@
 package org.clusterarium.app.logs;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -25,6 +22,11 @@ import java.util.zip.ZipException;
 import org.clusterarium.model.serverlog.LogFile;
 import org.clusterarium.model.serverlog.LogGap;
 import org.clusterarium.model.text.Failures;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Log files of servers, read from disk: plain or compressed, single or in folders.
@@ -112,17 +114,17 @@ public record LogFiles(List<LogFile> files, List<LogGap> complaints) {
             text = "";
             time = "";
             host = "";
-            try (JsonParser parser = factory.createParser(line)) {
+            try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), line)) {
                 parser.nextToken();
-                while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                     String field = parser.currentName();
                     if (parser.nextToken().isStructStart()) {
                         parser.skipChildren();
                     } else {
-                        take(field, parser.getText());
+                        take(field, parser.getString());
                     }
                 }
-            } catch (IOException notJson) {
+            } catch (JacksonException notJson) {
                 return line;
             }
             return text.isEmpty() ? line : (time + " " + host + " " + text).stripLeading();

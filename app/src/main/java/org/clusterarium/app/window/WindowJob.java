@@ -1,6 +1,5 @@
 package org.clusterarium.app.window;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -44,6 +43,7 @@ import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
+import tools.jackson.databind.JsonNode;
 
 /** Opens the window with its labs, connections and settings, and runs until it is closed. */
 final class WindowJob {

@@ -1,11 +1,11 @@
 package org.clusterarium.app.window;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.Arrays;
 import java.util.Locale;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.theme.Theme;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The fields of the settings file that belong to the window. */
 public final class WindowSettingsJson {
@@ -36,11 +36,11 @@ public final class WindowSettingsJson {
         return new WindowSettings(
                 Arrays.stream(Theme.values())
                         .filter(theme ->
-                                theme.name().equalsIgnoreCase(json.path("theme").asText()))
+                                theme.name().equalsIgnoreCase(json.path("theme").asString("")))
                         .findFirst()
                         .orElse(defaults.theme()),
                 Locale.forLanguageTag(
-                        json.path("language").asText(defaults.language().toLanguageTag())),
+                        json.path("language").asString(defaults.language().toLanguageTag())),
                 json.path("reduceMotion").asBoolean(defaults.reduceMotion()),
                 json.path("zoomPercent").asInt(defaults.zoomPercent()),
                 json.path("width").asDouble(defaults.width()),

@@ -2,9 +2,6 @@ package org.clusterarium.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -24,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class CommandLineTest {
     private final StringWriter out = new StringWriter();
@@ -77,11 +77,11 @@ class CommandLineTest {
     }
 
     @Test
-    void errorsAreJsonTooWithTheJsonOption() throws JsonProcessingException {
+    void errorsAreJsonTooWithTheJsonOption() throws JacksonException {
         assertThat(execute("cluster", "reshard", "127.0.0.1:1", "--json")).isEqualTo(CommandLine.ExitCode.USAGE);
         JsonNode json = new ObjectMapper().readTree(out.toString());
         assertThat(json.path("ok").asBoolean(true)).isFalse();
-        assertThat(json.path("error").asText()).contains("'--to=NODE'");
+        assertThat(json.path("error").asString()).contains("'--to=NODE'");
         assertThat(err.toString()).contains("'--to=NODE'");
     }
 
@@ -152,15 +152,15 @@ class CommandLineTest {
     }
 
     @Test
-    void aSimulationPrintsItsVerdictAsJson() throws JsonProcessingException {
+    void aSimulationPrintsItsVerdictAsJson() throws JacksonException {
         assertThat(execute("sim", "run", "--seed", "7", "--duration", "20", "--json"))
                 .as(err.toString())
                 .isZero();
         JsonNode verdict = new ObjectMapper().readTree(out.toString());
         assertThat(verdict.path("ok").asBoolean()).isTrue();
         assertThat(verdict.path("seed").asLong()).isEqualTo(7);
-        assertThat(verdict.path("traceHash").asText()).hasSize(32);
-        assertThat(verdict.path("replay").asText())
+        assertThat(verdict.path("traceHash").asString()).hasSize(32);
+        assertThat(verdict.path("replay").asString())
                 .startsWith("clusterarium sim run")
                 .contains("--seed 7");
     }

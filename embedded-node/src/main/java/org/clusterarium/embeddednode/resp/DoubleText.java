@@ -57,7 +57,7 @@ public final class DoubleText {
         }
         BigDecimal number = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         if (number.precision() == DIGITS) {
-            // Try one digit less: Java 17 gives some numbers a digit too many.
+            // Try one digit less: in the web page, TeaVM gives some numbers a digit too many.
             BigDecimal shorter = new BigDecimal(value).round(ONE_DIGIT_LESS);
             number = shorter.doubleValue() == value ? shorter.stripTrailingZeros() : number;
         }

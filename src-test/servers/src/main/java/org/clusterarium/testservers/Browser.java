@@ -89,7 +89,7 @@ public enum Browser {
     /** Finds a program on the PATH; without it the test is skipped, or fails in CI. */
     public static String requireProgram(String program) {
         Optional<Path> found = TestServer.find(program);
-        Needed.that(found.isPresent(), program + " is not installed: apt-get install " + program);
+        Needed.that(found.isPresent(), program + " is not installed: see CONTRIBUTING.md");
         return found.orElseThrow().toString();
     }
 

@@ -1,13 +1,14 @@
 package org.clusterarium.test.bench;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.clusterarium.test.Repository;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Figures of one benchmark, written as JSON under {@code src-test/target/bench/} and printed. */
 final class BenchReport {
@@ -25,7 +26,9 @@ final class BenchReport {
     void write() throws IOException {
         Path file = Repository.root().resolve("src-test/target/bench").resolve(name + ".json");
         Files.createDirectories(file.getParent());
-        ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+        ObjectMapper mapper = JsonMapper.builderWithJackson2Defaults()
+                .enable(SerializationFeature.INDENT_OUTPUT)
+                .build();
         mapper.writeValue(file.toFile(), figures);
         System.out.println(name + " " + mapper.writeValueAsString(figures));
     }

@@ -39,7 +39,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
-import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.JedisShardedPubSub;
 
 /** The two usual Java clients, with one node and with a cluster, find in Java nodes what they expect of Redis. */
@@ -91,7 +90,7 @@ class ClientsTest {
 
     @Test
     void jedisWithPool() throws Exception {
-        try (JedisPooled jedis = new JedisPooled("127.0.0.1", single.port())) {
+        try (var jedis = redis.clients.jedis.RedisClient.create("127.0.0.1", single.port())) {
             JedisSmoke smoke = new JedisSmoke(jedis);
             smoke.everything();
             smoke.transactions();

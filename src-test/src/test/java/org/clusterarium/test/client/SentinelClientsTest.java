@@ -30,9 +30,8 @@ import org.clusterarium.testservers.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.JedisSentineled;
+import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The usual clients ask Java Sentinels for the master, and find the next one after it died. */
@@ -66,10 +65,12 @@ class SentinelClientsTest {
         }
         await("all Sentinels know all", () -> sentinels.stream().allMatch(SentinelClientsTest::knowsAll));
 
-        DefaultJedisClientConfig plain = DefaultJedisClientConfig.builder().build();
         try (RedisClient lettuce = RedisClient.create(uri(sentinels));
                 StatefulRedisConnection<String, String> connection = lettuce.connect();
-                JedisSentineled jedis = new JedisSentineled(NAME, plain, sentinels, plain)) {
+                RedisSentinelClient jedis = RedisSentinelClient.builder()
+                        .masterName(NAME)
+                        .sentinels(sentinels)
+                        .build()) {
             assertThat(connection.sync().set("before", "1")).isEqualTo("OK");
             assertThat(jedis.get("before")).isEqualTo("1");
             assertThat(address(sentinels.iterator().next())).isEqualTo("[127.0.0.1, " + first + "]");

@@ -80,8 +80,9 @@ public final class CliNode implements AutoCloseable {
 
     /** Starts a server without cluster and persistence, as its users do: a Java node by {@code java -jar}, without options. */
     public static CliNode standalone(Kind kind, int port, Path parent) throws IOException {
-        List<String> program =
-                kind == Kind.JAVA_NODE ? List.of("java", "-jar", Tools.nodeJar().toString()) : kind.command();
+        List<String> program = kind == Kind.JAVA_NODE
+                ? List.of(JavaNode.JAVA, "-jar", Tools.nodeJar().toString())
+                : kind.command();
         CliNode server = new CliNode(kind, port, configured(kind, port, parent, "save \"\"\n"), "", program);
         server.awaitAnswer();
         return server;

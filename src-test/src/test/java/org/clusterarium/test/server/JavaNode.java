@@ -15,12 +15,16 @@ import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.ServerSetup;
 
 /**
- * How tests start the Java node: the jar as it is delivered, on the machine's default java. Tests start hundreds, which live for seconds: each reads
+ * How tests start the Java node: the jar as it is delivered. Tests start hundreds, which live for seconds: each reads
  * the classes from an archive that the first left, and compiles only quickly, which saves more than half of the processor time of a start.
  */
 public final class JavaNode {
+    /** The Java of the tests; that of the PATH can be too old. */
+    static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
     private static final List<String> QUICK =
-            List.of("java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
+            List.of(JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
     private static final int TIMEOUT_SECONDS = 60;
 
     private JavaNode() {}

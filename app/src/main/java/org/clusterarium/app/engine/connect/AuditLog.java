@@ -1,7 +1,5 @@
 package org.clusterarium.app.engine.connect;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.channels.FileChannel;
@@ -26,6 +24,9 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Logs every command that may change a server before it is sent, and its outcome afterwards. A command that cannot be logged is not sent. The log has one JSON
@@ -170,17 +171,17 @@ public final class AuditLog implements ExchangeListener {
     }
 
     /** Serializes a line without an ObjectMapper, which takes too long to load for a program that runs for a second. */
-    private byte[] json(Map<String, Object> line) throws IOException {
+    private byte[] json(Map<String, Object> line) {
         factory = factory == null ? new JsonFactory() : factory;
         StringWriter text = new StringWriter();
-        try (JsonGenerator json = factory.createGenerator(text)) {
+        try (JsonGenerator json = factory.createGenerator(ObjectWriteContext.empty(), text)) {
             json.writeStartObject();
             for (Map.Entry<String, Object> field : line.entrySet()) {
-                json.writeFieldName(field.getKey());
-                if (field.getValue() instanceof List<?> texts) {
-                    json.writeArray(texts.toArray(String[]::new), 0, texts.size());
-                } else {
-                    json.writeObject(field.getValue());
+                json.writeName(field.getKey());
+                switch (field.getValue()) {
+                    case List<?> texts -> json.writeArray(texts.toArray(String[]::new), 0, texts.size());
+                    case Number number -> json.writeNumber(number.longValue());
+                    case Object other -> json.writeString(other.toString());
                 }
             }
             json.writeEndObject();

@@ -1,8 +1,5 @@
 package org.clusterarium.app.engine.history;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +15,9 @@ import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Reads metrics from the HTTP API of Prometheus, which may have scraped {@code clusterarium watch} or {@code redis_exporter}. A target counts as a server of the
@@ -38,7 +38,7 @@ final class PrometheusFigures {
     private record Target(String instance, String address) {
         static Target of(JsonNode labels) {
             return new Target(
-                    labels.path("instance").asText(), labels.path("addr").asText());
+                    labels.path("instance").asString(""), labels.path("addr").asString(""));
         }
 
         /** Returns the host, without scheme, port and brackets. */
@@ -81,7 +81,7 @@ final class PrometheusFigures {
             Target target = Target.of(labels);
             nodes.stream()
                     .filter(node ->
-                            labels.path("tcp_port").asInt() == node.address().port()
+                            labels.path("tcp_port").asInt(0) == node.address().port()
                                     && (target.host().equals(node.address().host())
                                             || target.host().equals(node.hostname())))
                     .findFirst()
@@ -118,7 +118,7 @@ final class PrometheusFigures {
                 for (JsonNode sample : series.path("values")) {
                     double value = sample.path(1).asDouble(Double.NaN);
                     if (Double.isFinite(value)) {
-                        values.put(sample.path(0).asLong(), Math.round(value));
+                        values.put(sample.path(0).asLong(0), Math.round(value));
                     }
                 }
             }
@@ -141,7 +141,7 @@ final class PrometheusFigures {
     private JsonNode ask(String endpoint, Map<String, ?> form) throws IOException {
         try {
             return json.readTree(Http.post(base + "/api/v1/" + endpoint, form)).path("data");
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IOException(base + " is neither a collector nor Prometheus", e);
         }
     }

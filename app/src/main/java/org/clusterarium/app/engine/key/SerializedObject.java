@@ -1,10 +1,5 @@
 package org.clusterarium.app.engine.key;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -14,6 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Shows the fields of objects that Java has serialised, as "Java Object Serialization Specification", chapter 6, describes them. Loads no class and creates no
@@ -83,7 +83,7 @@ final class SerializedObject implements ObjectStreamConstants {
             case TC_CLASS -> {
                 Description type = description();
                 handles.add(type);
-                yield NODES.textNode(type.name);
+                yield NODES.stringNode(type.name);
             }
             case TC_BLOCKDATA -> NODES.binaryNode(in.readNBytes(in.readUnsignedByte()));
             case TC_BLOCKDATALONG -> NODES.binaryNode(in.readNBytes(in.readInt()));
@@ -98,15 +98,15 @@ final class SerializedObject implements ObjectStreamConstants {
     }
 
     private static JsonNode reference(Object known) {
-        if (known instanceof TextNode text && text.textValue().length() <= MAX_REPEATED_LENGTH) {
+        if (known instanceof StringNode text && text.stringValue().length() <= MAX_REPEATED_LENGTH) {
             return text;
         }
-        String what = known instanceof ObjectNode object ? object.path(CLASS).asText() : "…";
+        String what = known instanceof ObjectNode object ? object.path(CLASS).asString("") : "…";
         return NODES.objectNode().put("@same", what);
     }
 
     private JsonNode text(String text) {
-        TextNode node = NODES.textNode(text);
+        StringNode node = NODES.stringNode(text);
         handles.add(node);
         return node;
     }
@@ -219,7 +219,7 @@ final class SerializedObject implements ObjectStreamConstants {
             }
         }
         JsonNode simple = simplified(type, object, extraData);
-        if (simple instanceof TextNode) {
+        if (simple instanceof StringNode) {
             handles.set(handleIndex, simple);
         }
         return simple;
@@ -234,7 +234,7 @@ final class SerializedObject implements ObjectStreamConstants {
         for (int i = 0; isMap && i < extraData.size(); i += 2) {
             object.set(
                     extraData.path(i).isValueNode()
-                            ? extraData.path(i).asText()
+                            ? extraData.path(i).asString("null")
                             : extraData.path(i).toString(),
                     extraData.path(i + 1));
         }
@@ -263,7 +263,7 @@ final class SerializedObject implements ObjectStreamConstants {
     private JsonNode value(char kind) throws IOException {
         return switch (kind) {
             case 'B' -> NODES.numberNode(in.readByte());
-            case 'C' -> NODES.textNode(String.valueOf(in.readChar()));
+            case 'C' -> NODES.stringNode(String.valueOf(in.readChar()));
             case 'D' -> NODES.numberNode(in.readDouble());
             case 'F' -> NODES.numberNode(in.readFloat());
             case 'I' -> NODES.numberNode(in.readInt());

@@ -1,9 +1,5 @@
 package org.clusterarium.app.engine.key;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,7 +15,9 @@ import org.clusterarium.model.key.KeyContent.Form;
 import org.clusterarium.model.key.KeyContent.Value;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.text.PlainText;
-import org.msgpack.jackson.dataformat.MessagePackFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Decodes values that applications have compressed or serialised, for display. It creates none of their objects, and limits the unpacked size. */
 final class ValueDecoder {
@@ -58,7 +56,7 @@ final class ValueDecoder {
             return new Value(forms, text.get(), stored, isAll);
         }
         Optional<JsonNode> object = SerializedObject.read(bytes);
-        Optional<JsonNode> tree = object.or(() -> messagePack(bytes));
+        Optional<JsonNode> tree = object.or(() -> MessagePackValue.read(bytes));
         if (tree.isPresent()) {
             forms.add(object.isPresent() ? Form.JAVA : Form.MESSAGE_PACK);
             return new Value(forms, PlainText.lines(tree.get().toString()), stored, isAll);
@@ -98,36 +96,11 @@ final class ValueDecoder {
 
     private boolean isJson(String text) {
         String start = text.stripLeading();
-        return (start.startsWith("{") || start.startsWith("["))
-                && tree(json, text.getBytes(StandardCharsets.UTF_8)).isPresent();
-    }
-
-    /** Parses MessagePack, but accepts only a list or map: almost any bytes parse as a number, but few as a whole list or map by chance. */
-    private Optional<JsonNode> messagePack(byte[] bytes) {
-        return tree(MessagePack.MAPPER, bytes).filter(JsonNode::isContainerNode);
-    }
-
-    /** Parses one value. Returns empty if parsing fails or bytes are left over. */
-    private static Optional<JsonNode> tree(ObjectMapper mapper, byte[] bytes) {
-        try (JsonParser parser = mapper.createParser(bytes)) {
-            JsonNode tree = mapper.readTree(parser);
-            return tree != null && isAtEnd(parser) ? Optional.of(tree) : Optional.empty();
-        } catch (IOException | RuntimeException other) {
-            return Optional.empty();
-        }
-    }
-
-    private static boolean isAtEnd(JsonParser parser) throws IOException {
         try {
-            return parser.nextToken() == null;
-        } catch (JsonEOFException end) {
-            // the MessagePack parser signals the end with this exception
-            return true;
+            return (start.startsWith("{") || start.startsWith("["))
+                    && json.readTree(text).isContainer();
+        } catch (JacksonException other) {
+            return false;
         }
-    }
-
-    /** Loads the MessagePack mapper on first use. Few values need it, and loading takes longer than a command runs. */
-    private static final class MessagePack {
-        private static final ObjectMapper MAPPER = new ObjectMapper(new MessagePackFactory());
     }
 }

@@ -1,11 +1,11 @@
 package org.clusterarium.app.engine.storage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.model.health.Notifications;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** The file with the window's notification channels. It is separate from the settings, which users share in bug reports: a webhook often contains a token. */
 public final class ChannelsFile {
@@ -30,9 +30,9 @@ public final class ChannelsFile {
             JsonNode json = Json.MAPPER.readTree(Files.readAllBytes(file));
             return new Notifications.Channels(
                     json.path("desktop").asBoolean(true),
-                    json.path("webhook").asText(""),
-                    json.path("command").asText(""));
-        } catch (JsonProcessingException quotesTheFile) {
+                    json.path("webhook").asString(""),
+                    json.path("command").asString(""));
+        } catch (JacksonException quotesTheFile) {
             throw new IOException(file + " is no JSON");
         }
     }

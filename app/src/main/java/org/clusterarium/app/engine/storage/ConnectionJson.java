@@ -4,7 +4,6 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A saved connection in the settings file, without secrets. Reading is lenient: what cannot be understood is left out.
@@ -92,7 +92,7 @@ record ConnectionJson(
     static List<ConnectionSettings> read(JsonNode json) {
         List<ConnectionSettings> connections = new ArrayList<>();
         for (JsonNode one : json) {
-            String name = one.path("name").asText("");
+            String name = one.path("name").asString("");
             List<NodeAddress> seeds = addresses(one.path("seeds"));
             boolean known = connections.stream().anyMatch(other -> other.name().equals(name));
             if (!name.isBlank() && !seeds.isEmpty() && !known && connections.size() < MAX_CONNECTIONS) {
@@ -100,17 +100,17 @@ record ConnectionJson(
                         name,
                         value(ConnectionLabel.values(), one.path("label"), ConnectionLabel.NONE),
                         seeds,
-                        one.path("user").asText(""),
+                        one.path("user").asString(""),
                         tls(one.path("tls")),
                         ssh(one.path("ssh")),
                         map(one.path("addressMap")),
                         addresses(one.path("lastKnown")),
                         suppression(one.path("acceptedRisks"), one.path("workUntil")),
                         new Listing(
-                                one.path("group").asText(""),
+                                one.path("group").asString(""),
                                 one.path("connects").asBoolean(true),
-                                new HistorySource(one.path("history").asText(""))),
-                        one.path("sentinelUser").asText("")));
+                                new HistorySource(one.path("history").asString(""))),
+                        one.path("sentinelUser").asString("")));
             }
         }
         return connections;
@@ -119,36 +119,36 @@ record ConnectionJson(
     private static AlarmSuppression suppression(JsonNode risks, JsonNode workUntil) {
         SortedMap<String, String> reasons = new TreeMap<>();
         risks.properties()
-                .forEach(risk -> reasons.put(risk.getKey(), risk.getValue().asText("")));
+                .forEach(risk -> reasons.put(risk.getKey(), risk.getValue().asString("")));
         return new AlarmSuppression(reasons, workUntil.asLong(0));
     }
 
     private static TlsSettings tls(JsonNode json) {
         return new TlsSettings(
                 json.path("enabled").asBoolean(false),
-                json.path("ca").asText(""),
-                json.path("certificate").asText(""),
-                json.path("key").asText(""),
-                json.path("serverName").asText(""),
+                json.path("ca").asString(""),
+                json.path("certificate").asString(""),
+                json.path("key").asString(""),
+                json.path("serverName").asString(""),
                 value(TlsSettings.Verification.values(), json.path("verification"), TlsSettings.Verification.FULL));
     }
 
     private static SshSettings ssh(JsonNode json) {
         return new SshSettings(
-                json.path("host").asText(""),
+                json.path("host").asString(""),
                 json.path("port").asInt(SshSettings.DEFAULT_PORT),
-                json.path("user").asText(""),
-                json.path("key").asText(""),
-                json.path("knownHosts").asText(""));
+                json.path("user").asString(""),
+                json.path("key").asString(""),
+                json.path("knownHosts").asString(""));
     }
 
     private static AddressMap map(JsonNode json) {
         List<AddressMap.Entry> entries = new ArrayList<>();
         for (JsonNode line : json) {
-            List<NodeAddress> announced = parsed(line.path("announced").asText(""));
-            List<NodeAddress> reachable = parsed(line.path("reachable").asText(""));
+            List<NodeAddress> announced = parsed(line.path("announced").asString(""));
+            List<NodeAddress> reachable = parsed(line.path("reachable").asString(""));
             if (announced.size() == 1 && reachable.size() == 1 && entries.size() < MAX_ADDRESSES) {
-                String id = line.path("node").asText("");
+                String id = line.path("node").asString("");
                 Optional<NodeId> node = NodeId.isValid(id) ? Optional.of(new NodeId(id)) : Optional.empty();
                 entries.add(new AddressMap.Entry(node, announced.get(0), reachable.get(0)));
             }
@@ -160,7 +160,7 @@ record ConnectionJson(
         List<NodeAddress> addresses = new ArrayList<>();
         for (JsonNode one : json) {
             if (addresses.size() < MAX_ADDRESSES) {
-                addresses.addAll(parsed(one.asText("")));
+                addresses.addAll(parsed(one.asString("")));
             }
         }
         return addresses;
@@ -176,7 +176,7 @@ record ConnectionJson(
 
     private static <E extends Enum<E>> E value(E[] values, JsonNode json, E otherwise) {
         for (E value : values) {
-            if (value.name().equals(json.asText(""))) {
+            if (value.name().equals(json.asString(""))) {
                 return value;
             }
         }

@@ -1,19 +1,8 @@
 package org.clusterarium.app.engine.storage;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,22 +12,32 @@ import java.util.function.Function;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * Writes records as JSON and reads them: the answers of {@code --json}, and the files of the program. A field is left out if its value is null or an empty
  * {@link Optional}.
  */
 public final class Json {
-    static final ObjectMapper MAPPER = JsonMapper.builder()
-            .addModule(new Jdk8Module())
+    /** Has the defaults of Jackson 2, in which the order of fields and the names of constants became a stable format. */
+    static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults()
             .addModule(new SimpleModule()
                     .addSerializer(NodeId.class, new AsText<>(NodeId::value))
                     .addSerializer(NodeAddress.class, new AsText<>(NodeAddress::hostAndPort))
                     .addSerializer(SlotSet.class, ToStringSerializer.instance)
                     .addSerializer(Path.class, ToStringSerializer.instance)
                     .addSerializer(Instant.class, ToStringSerializer.instance))
-            .defaultPropertyInclusion(
-                    JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
+            .changeDefaultPropertyInclusion(
+                    any -> JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
 
@@ -46,15 +45,11 @@ public final class Json {
 
     /** The value as JSON on one line. */
     public static String write(Object value) {
-        try {
-            return MAPPER.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.writeValueAsString(value);
     }
 
     /** The value as indented JSON, for files that users may edit. */
-    public static byte[] indented(Object value) throws IOException {
+    public static byte[] indented(Object value) {
         return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(value);
     }
 
@@ -66,7 +61,9 @@ public final class Json {
     public static <T> Optional<T> read(Path file, Class<T> type) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return Optional.ofNullable(MAPPER.readValue(in, type));
-        } catch (JsonProcessingException other) {
+        } catch (JacksonIOException unreadable) {
+            throw unreadable.getCause();
+        } catch (JacksonException other) {
             return Optional.empty();
         }
     }
@@ -78,7 +75,7 @@ public final class Json {
 
     record Sample(List<Optional<String>> texts, long number) {}
 
-    private static final class AsText<T> extends JsonSerializer<T> {
+    private static final class AsText<T> extends ValueSerializer<T> {
         private final Function<T, String> text;
 
         AsText(Function<T, String> text) {
@@ -86,7 +83,7 @@ public final class Json {
         }
 
         @Override
-        public void serialize(T value, JsonGenerator json, SerializerProvider provider) throws IOException {
+        public void serialize(T value, JsonGenerator json, SerializationContext context) {
             json.writeString(text.apply(value));
         }
     }

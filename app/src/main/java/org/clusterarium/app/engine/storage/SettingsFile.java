@@ -1,7 +1,5 @@
 package org.clusterarium.app.engine.storage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import java.util.function.UnaryOperator;
 import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The settings file: read leniently, written as a whole or not at all. */
 public final class SettingsFile {
@@ -99,7 +99,7 @@ public final class SettingsFile {
 
     private static Settings settingsIn(ObjectNode json) {
         Optional<String> last =
-                Optional.of(json.path(LAST_DEPLOYMENT).asText("")).filter(name -> !name.isEmpty());
+                Optional.of(json.path(LAST_DEPLOYMENT).asString("")).filter(name -> !name.isEmpty());
         List<ConnectionSettings> connections = ConnectionJson.read(json.path(CONNECTIONS));
         return new Settings(json.remove(List.of(CONNECTIONS, LAST_DEPLOYMENT)), last, connections);
     }
@@ -108,9 +108,12 @@ public final class SettingsFile {
         if (Files.size(file) > LARGEST_BYTES) {
             throw new IOException("larger than " + LARGEST_BYTES + " bytes");
         }
-        JsonNode json = Json.MAPPER.readTree(BusyFiles.retry(() -> Files.readAllBytes(file)));
-        if (json instanceof ObjectNode object) {
-            return object;
+        try {
+            if (Json.MAPPER.readTree(BusyFiles.retry(() -> Files.readAllBytes(file))) instanceof ObjectNode object) {
+                return object;
+            }
+        } catch (JacksonException malformed) {
+            throw new IOException(malformed.getMessage(), malformed);
         }
         throw new IOException("not a JSON object");
     }

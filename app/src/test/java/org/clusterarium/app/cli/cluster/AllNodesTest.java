@@ -2,8 +2,6 @@ package org.clusterarium.app.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.clusterarium.app.support.BusyClient;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Commands that ask all nodes at once what is slow, busy or different. */
 @Tag("slow")
@@ -74,8 +74,8 @@ class AllNodesTest {
 
         run("cluster config " + seed + " --json");
         JsonNode json = new ObjectMapper().readTree(commands.out());
-        assertThat(json.path("answer").asText()).isEqualTo("One option differs: timeout is 77 on " + other + ".");
-        assertThat(json.path("rows").path(1).path("value").asText()).isEqualTo("77");
+        assertThat(json.path("answer").asString()).isEqualTo("One option differs: timeout is 77 on " + other + ".");
+        assertThat(json.path("rows").path(1).path("value").asString()).isEqualTo("77");
         assertThat(commands.out()).contains("masterauth").doesNotContain("hunter2");
         run("cluster call " + seed + " CONFIG GET m*");
         assertThat(commands.out()).contains("masterauth").doesNotContain("hunter2");

@@ -2,9 +2,6 @@ package org.clusterarium.app.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +32,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The life of one cluster of redis-server on three hosts, all of it from the command line. */
 @Tag("slow")
@@ -173,7 +173,7 @@ class ClusterLifeTest {
         for (JsonNode node :
                 new ObjectMapper().readTree(backup.resolve("nodes.json").toFile())) {
             ((ObjectNode) node).remove("cluster_errors");
-            nodes.put(node.path("name").asText(), node);
+            nodes.put(node.path("name").asString(), node);
         }
         return nodes;
     }

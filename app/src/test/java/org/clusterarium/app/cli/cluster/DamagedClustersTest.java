@@ -2,9 +2,6 @@ package org.clusterarium.app.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Clusters are damaged in many ways; our check must find what redis-cli finds, and our fix must repair it. {@code -Dfix.beside=true} also damages each
@@ -131,13 +130,13 @@ class DamagedClustersTest {
     private Set<String> complaints() {
         Set<String> complaints = new TreeSet<>();
         for (JsonNode finding : findings()) {
-            switch (finding.path("kind").asText()) {
+            switch (finding.path("kind").asString()) {
                 case "ViewsDisagree" -> complaints.add("views disagree");
                 case "SlotsWithoutOwner", "SlotsOfFailedOwner" -> complaints.add("not covered");
                 case "SlotOpen", "SlotOpenOnReplica" ->
-                    complaints.add(finding.path("node").asText() + " "
-                            + finding.path("direction").asText() + " "
-                            + finding.path("slot").asText());
+                    complaints.add(finding.path("node").asString() + " "
+                            + finding.path("direction").asString() + " "
+                            + finding.path("slot").asString());
                 default -> {
                     // redis-cli knows nothing of the kind
                 }
@@ -147,10 +146,6 @@ class DamagedClustersTest {
     }
 
     private JsonNode findings() {
-        try {
-            return new ObjectMapper().readTree(commands.out()).path("findings");
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        }
+        return new ObjectMapper().readTree(commands.out()).path("findings");
     }
 }

@@ -2,8 +2,6 @@ package org.clusterarium.app.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +11,8 @@ import org.clusterarium.app.support.Commands;
 import org.clusterarium.app.support.RespServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What a server says never controls the terminal; JSON has it exactly. */
 class HostileRepliesTest {
@@ -61,7 +61,7 @@ class HostileRepliesTest {
                 }
                 if (!isRefusing) {
                     JsonNode called = new ObjectMapper().readTree(commands.out());
-                    assertThat(called.path(0).path("reply").asText())
+                    assertThat(called.path(0).path("reply").asString())
                             .as(commands.said())
                             .isEqualTo(HARMFUL);
                 }

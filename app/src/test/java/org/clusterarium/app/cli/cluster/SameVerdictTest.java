@@ -2,8 +2,6 @@ package org.clusterarium.app.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -56,6 +54,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code cluster check}, the collector and the window find the same on real servers, when each of them sees the servers for the first time. */
 @Tag("slow")
@@ -210,18 +210,14 @@ class SameVerdictTest {
     private Verdict check(RedisProcess seed) {
         Commands commands = new Commands(folder);
         commands.execute("cluster", "check", seed.address().hostAndPort(), "--json");
-        try {
-            JsonNode answer = JSON.readTree(commands.out());
-            return new Verdict(
-                    HealthState.valueOf(answer.path("state").asText()),
-                    answer.path("findings")
-                            .valueStream()
-                            .filter(finding -> !finding.path("state").asText().equals("HEALTHY"))
-                            .map(finding -> finding.path("kind").asText())
-                            .collect(Collectors.toCollection(TreeSet::new)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(commands.said(), e);
-        }
+        JsonNode answer = JSON.readTree(commands.out());
+        return new Verdict(
+                HealthState.valueOf(answer.path("state").asString()),
+                answer.path("findings")
+                        .valueStream()
+                        .filter(finding -> !finding.path("state").asString().equals("HEALTHY"))
+                        .map(finding -> finding.path("kind").asString())
+                        .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     private RemoteSession open(RedisProcess seed) {

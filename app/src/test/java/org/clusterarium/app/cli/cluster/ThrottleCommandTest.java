@@ -2,9 +2,6 @@ package org.clusterarium.app.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,6 +17,9 @@ import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Keys travel no faster than the person permits, by whichever step they do. */
 class ThrottleCommandTest {
@@ -32,7 +32,7 @@ class ThrottleCommandTest {
     private Path folder;
 
     @Test
-    void importsAndMovesOfSlotsKeepTheThrottle() throws JsonProcessingException {
+    void importsAndMovesOfSlotsKeepTheThrottle() throws JacksonException {
         Commands commands = new Commands(folder);
         try (TestDeployment cluster = TestDeployment.cluster(2, 0);
                 RedisProcess source = RedisProcess.start()) {
@@ -66,7 +66,7 @@ class ThrottleCommandTest {
         }
     }
 
-    private static void assertLasts(Commands commands, String... words) throws JsonProcessingException {
+    private static void assertLasts(Commands commands, String... words) throws JacksonException {
         String[] throttled = Arrays.copyOf(words, words.length + 2);
         throttled[words.length] = "--throttle";
         throttled[words.length + 1] = "" + KEYS_PER_SECOND;

@@ -2,8 +2,6 @@ package org.clusterarium.app.cli.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What {@code cluster key}, {@code keys} and {@code edit-key} say and do on real servers. */
 @Tag("slow")
@@ -83,7 +83,7 @@ class KeyCommandTest {
 
     private static String first(JsonNode key) {
         JsonNode element = key.path("elements").path(0);
-        return element.path("name").asText() + "=" + element.path("value").asText();
+        return element.path("name").asString() + "=" + element.path("value").asString();
     }
 
     @ParameterizedTest
@@ -99,7 +99,7 @@ class KeyCommandTest {
 
         JsonNode text = look("text");
         assertThat(text.path("ttlMillis").asLong()).isBetween(1L, 1_000_000L);
-        assertThat(text.path("node").asText())
+        assertThat(text.path("node").asString())
                 .isEqualTo(cluster.server(ownerOf("text")).address().hostAndPort());
         assertThat(text.path("slot").asInt()).isEqualTo(HashSlot.of("text".getBytes(StandardCharsets.US_ASCII)));
         assertThat(text.path("size").asInt()).isEqualTo(5);
@@ -109,7 +109,8 @@ class KeyCommandTest {
         assertThat(first(list)).isEqualTo("0=a");
         JsonNode hash = look("hash");
         assertThat(first(hash)).isEqualTo("field={\"a\":1}");
-        assertThat(hash.path("elements").path(0).path("forms").path(0).asText()).isEqualTo("JSON");
+        assertThat(hash.path("elements").path(0).path("forms").path(0).asString())
+                .isEqualTo("JSON");
         JsonNode set = look("set");
         assertThat(set.path("elements")).hasSize(2);
         JsonNode sorted = look("sorted");
@@ -118,14 +119,14 @@ class KeyCommandTest {
         assertThat(first(stream)).isEqualTo("5-1=temperature 20");
         assertThat(List.of(text, list, set, sorted, hash, stream))
                 .allMatch(key -> key.path("bytes").asLong() > 0
-                        && !key.path("encoding").asText().isEmpty());
+                        && !key.path("encoding").asString().isEmpty());
 
         if (server == TestServer.REDIS_8_8) {
             send("ARMSET", "array", "7", "ann", "18446744073709551614", "bob");
             JsonNode array = look("array");
             assertThat(array.path("size").asInt()).isEqualTo(2);
             assertThat(first(array)).isEqualTo("7=ann");
-            assertThat(array.path("elements").path(1).path("name").asText()).isEqualTo("18446744073709551614");
+            assertThat(array.path("elements").path(1).path("name").asString()).isEqualTo("18446744073709551614");
             run("cluster", "key", seed, "array", "--show");
             assertThat(commands.out()).contains("array, 2 elements", "bob");
         }
@@ -227,7 +228,7 @@ class KeyCommandTest {
         cluster.send(1, "MIGRATE", "127.0.0.1", "" + cluster.server(0).address().port(), "a", "0", "5000");
 
         JsonNode moved = look("a");
-        assertThat(moved.path("node").asText()).isEqualTo(seed);
+        assertThat(moved.path("node").asString()).isEqualTo(seed);
         assertThat(first(moved)).isEqualTo("=1");
     }
 

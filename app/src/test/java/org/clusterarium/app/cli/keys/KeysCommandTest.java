@@ -3,8 +3,6 @@ package org.clusterarium.app.cli.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What {@code keys report} says of real servers and their files. */
 @Tag("slow")
@@ -98,7 +98,7 @@ class KeysCommandTest {
     private static Map<String, Long> byName(JsonNode groups) {
         Map<String, Long> bytes = new TreeMap<>();
         groups.forEach(group ->
-                bytes.put(group.path("name").asText(), group.path("bytes").asLong()));
+                bytes.put(group.path("name").asString(), group.path("bytes").asLong()));
         return bytes;
     }
 
@@ -177,7 +177,7 @@ class KeysCommandTest {
         JsonNode report = json();
         assertThat(report.path("ok").asBoolean()).isFalse();
         assertThat(report.path("keys").asInt()).isBetween(400, 600);
-        String problem = report.path("sources").path(0).path("problem").asText();
+        String problem = report.path("sources").path(0).path("problem").asString();
         assertThat(problem).startsWith("Unexpected end of RDB file at offset " + Files.size(file) / 100);
         assertThat(commands.err()).contains(problem);
 
@@ -199,7 +199,7 @@ class KeysCommandTest {
                     .isZero();
             JsonNode grown = json().path("grown").path("prefixes");
             assertThat(grown).hasSize(1);
-            assertThat(grown.path(0).path("name").asText()).isEqualTo("user:*:name");
+            assertThat(grown.path(0).path("name").asString()).isEqualTo("user:*:name");
             assertThat(grown.path(0).path("keys").asInt()).isEqualTo(200);
         }
         commands.execute("keys", "report", before.toString(), "--since", now.toString());

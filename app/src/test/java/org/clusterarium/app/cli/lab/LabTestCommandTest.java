@@ -2,8 +2,6 @@ package org.clusterarium.app.cli.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @DisabledOnOs({OS.WINDOWS, OS.MAC})
 @Tag("slow")
@@ -54,7 +54,7 @@ class LabTestCommandTest {
         assertThat(code).as(commands.said()).isEqualTo(1);
         JsonNode fault = new ObjectMapper().readTree(commands.out()).at("/faults/0");
         assertThat(fault.get("outageMillis").asLong()).isGreaterThan(1_000);
-        assertThat(fault.at("/errors/0/text").asText()).startsWith("OOM");
+        assertThat(fault.at("/errors/0/text").asString()).startsWith("OOM");
         assertThat(folder.resolve("report.json")).content().isEqualToIgnoringNewLines(commands.out());
         assertThat(folder.resolve("report.html")).content().contains("passed 0 of 1 fault", "the limit is 1.0 s");
         assertThat(folder.resolve("application.log")).content().contains("OOM");

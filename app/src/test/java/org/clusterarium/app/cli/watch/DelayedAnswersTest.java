@@ -142,8 +142,8 @@ class DelayedAnswersTest {
 
     private List<String> outages() {
         return webhook.posted().stream()
-                .filter(news -> news.path("worst").asText().equals("OUTAGE"))
-                .map(news -> news.path("text").asText())
+                .filter(news -> news.path("worst").asString().equals("OUTAGE"))
+                .map(news -> news.path("text").asString())
                 .toList();
     }
 

@@ -1,13 +1,13 @@
 package org.clusterarium.app.cli.watch;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A webhook on loopback that keeps what is posted to {@code /hook}. Other paths answer 404. */
 final class TestWebhook implements AutoCloseable {

@@ -2,7 +2,6 @@ package org.clusterarium.app.cli.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** {@code clusterarium watch} on real servers, and the commands that read what it has recorded. */
 @Tag("slow")
@@ -49,7 +49,7 @@ class WatchCommandTest {
 
     private List<JsonNode> outages() {
         return webhook.posted().stream()
-                .filter(news -> news.path("worst").asText().equals("OUTAGE"))
+                .filter(news -> news.path("worst").asString().equals("OUTAGE"))
                 .toList();
     }
 
@@ -91,11 +91,11 @@ class WatchCommandTest {
                 Await.until(watch::said, () -> outages().size() > 1);
 
                 assertThat(outages())
-                        .extracting(news -> news.path("event").asText())
+                        .extracting(news -> news.path("event").asString())
                         .containsExactly("WORSE", "RECOVERED");
-                assertThat(outages().getLast().path("text").asText())
+                assertThat(outages().getLast().path("text").asString())
                         .contains("Master " + name + " failed. Clients could not write for ");
-                String id = outages().getLast().path("id").asText();
+                String id = outages().getLast().path("id").asString();
                 Await.until(
                         commands::said,
                         () -> commands.execute("incident", "show", id, "--from", "http://" + collector) == 0

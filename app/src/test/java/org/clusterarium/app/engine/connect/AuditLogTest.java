@@ -3,8 +3,6 @@ package org.clusterarium.app.engine.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class AuditLogTest {
     private static final Clock NOON = Clock.fixed(Instant.parse("2026-11-21T12:00:00Z"), ZoneOffset.UTC);
@@ -84,17 +84,17 @@ class AuditLogTest {
                 lines.add(new ObjectMapper().readTree(line));
             }
             assertThat(lines)
-                    .extracting(line -> line.path("event").asText())
+                    .extracting(line -> line.path("event").asString())
                     .containsExactly("mode", "sent", "answered", "sent", "answered");
-            assertThat(lines.get(1).path("command").asText())
+            assertThat(lines.get(1).path("command").asString())
                     .isEqualTo("CONFIG SET masterauth \"${REDIS_PASSWORD:?}\" maxmemory 0");
-            assertThat(lines.get(1).path("who").asText()).isEqualTo("ann");
-            assertThat(lines.get(1).path("time").asText()).isEqualTo("2026-11-21T12:00:00Z");
-            assertThat(lines.get(1).path("label").asText()).isEqualTo("STAGE");
-            assertThat(lines.get(2).path("outcome").asText()).isEqualTo("OK");
-            assertThat(lines.get(3).path("command").asText())
+            assertThat(lines.get(1).path("who").asString()).isEqualTo("ann");
+            assertThat(lines.get(1).path("time").asString()).isEqualTo("2026-11-21T12:00:00Z");
+            assertThat(lines.get(1).path("label").asString()).isEqualTo("STAGE");
+            assertThat(lines.get(2).path("outcome").asString()).isEqualTo("OK");
+            assertThat(lines.get(3).path("command").asString())
                     .isEqualTo("MIGRATE 127.0.0.1 1 '' 0 10 AUTH \"${REDIS_PASSWORD:?}\" KEYS <1 keys>");
-            assertThat(lines.get(4).path("outcome").asText()).isEqualTo("NOKEY");
+            assertThat(lines.get(4).path("outcome").asString()).isEqualTo("NOKEY");
             assertThat(lines.toString()).doesNotContain("hunter2", "secret-key");
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(audit.file())))
                     .isEqualTo("rw-------");
@@ -141,8 +141,8 @@ class AuditLogTest {
                     .contains("\"commands\":[\"CONFIG SET maxmemory 0\",\"CONFIG SET maxmemory no\"]");
             JsonNode answered = new ObjectMapper().readTree(lines.get(2));
             assertThat(answered.path("count").asInt()).isEqualTo(2);
-            assertThat(answered.path("outcomes").path(0).asText()).isEqualTo("OK");
-            assertThat(answered.path("outcomes").path(1).asText()).contains("ERR");
+            assertThat(answered.path("outcomes").path(0).asString()).isEqualTo("OK");
+            assertThat(answered.path("outcomes").path(1).asString()).contains("ERR");
         }
     }
 

@@ -2,7 +2,6 @@ package org.clusterarium.app.engine.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -21,6 +20,7 @@ import java.util.zip.GZIPOutputStream;
 import org.clusterarium.model.key.KeyContent.Form;
 import org.clusterarium.model.key.KeyContent.Value;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 class ValueDecoderTest {
     private final ValueDecoder decoder = new ValueDecoder();
@@ -88,6 +88,22 @@ class ValueDecoderTest {
         assertThat(decode(HexFormat.of().parseHex("dd7fffffff")).forms()).containsExactly(Form.BINARY);
     }
 
+    @Test
+    void messagePackHasKeysAndValuesThatJsonLacks() {
+        // {1: nil, "b": the bytes 1 and 2, "u": 2^64 - 1, "t": true}
+        assertThat(decode(HexFormat.of().parseHex("8401c0a162c4020102a175cfffffffffffffffffa174c3"))
+                        .text())
+                .isEqualTo("{\"1\":null,\"b\":\"AQI=\",\"u\":18446744073709551615,\"t\":true}");
+    }
+
+    @Test
+    void incompleteMessagePackAndMoreThanOneValueAreBytes() {
+        assertThat(List.of("9201", "91a561", "910101", "91c1"))
+                .allSatisfy(hex ->
+                        assertThat(decode(HexFormat.of().parseHex(hex)).forms()).containsExactly(Form.BINARY));
+        assertThat(decode("[1] [2]".getBytes(StandardCharsets.UTF_8)).forms()).containsExactly(Form.TEXT);
+    }
+
     /** As a shop might store it. */
     @SuppressWarnings("unused") // the test reads them from the stream
     private static final class Cart implements Serializable {
@@ -106,12 +122,12 @@ class ValueDecoderTest {
         Value value = decode(serialized(new Cart()));
         assertThat(value.forms()).containsExactly(Form.JAVA);
         var json = new ObjectMapper().readTree(value.text());
-        assertThat(json.path("@class").asText()).isEqualTo(Cart.class.getName());
-        assertThat(json.path("owner").asText()).isEqualTo("ann");
+        assertThat(json.path("@class").asString()).isEqualTo(Cart.class.getName());
+        assertThat(json.path("owner").asString()).isEqualTo("ann");
         assertThat(json.path("items").path("@content").toString()).isEqualTo("[7,\"ann\",\"FRIDAY\"]");
         assertThat(json.path("sizes").toString()).isEqualTo("[1,2]");
         assertThat(json.path("counts").path("tea").asInt()).isEqualTo(3);
-        assertThat(json.path("self").path("@same").asText()).isEqualTo(Cart.class.getName());
+        assertThat(json.path("self").path("@same").asString()).isEqualTo(Cart.class.getName());
         assertThat(json.path("total").path("scale").asInt()).isEqualTo(2);
 
         assertThat(decode(serialized("name")).text()).isEqualTo("\"name\"");

@@ -2,9 +2,6 @@ package org.clusterarium.app.engine.operation.backup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -43,6 +40,9 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A backup's folder: an RDB file for each shard and {@code nodes.json}, named and laid out as {@code redis-cli --cluster backup} does
@@ -180,10 +180,10 @@ public final class BackupFiles {
     private static List<String> ids(Path nodes) throws IOException {
         try {
             return new ObjectMapper()
-                    .readTree(nodes.toFile()).findValuesAsText("name").stream()
+                    .readTree(Files.readAllBytes(nodes)).findValuesAsString("name").stream()
                             .filter(NodeId::isValid)
                             .toList();
-        } catch (JsonProcessingException notOfABackup) {
+        } catch (JacksonException notOfABackup) {
             return List.of();
         }
     }
@@ -216,8 +216,8 @@ public final class BackupFiles {
         }
         JsonNode described;
         try {
-            described = new ObjectMapper().readTree(nodes.toFile());
-        } catch (JsonProcessingException e) {
+            described = new ObjectMapper().readTree(Files.readAllBytes(nodes));
+        } catch (JacksonException e) {
             throw new RefusedException(PlanObstacle.BACKUP_DAMAGED, NODES, String.valueOf(e.getOriginalMessage()));
         }
         List<Shard> shards = new ArrayList<>();
@@ -284,11 +284,11 @@ public final class BackupFiles {
     }
 
     private Path file(JsonNode master, JsonNode all, SlotSet slots) throws IOException {
-        String id = master.path("name").asText();
+        String id = master.path("name").asString("");
         List<String> ids = new ArrayList<>(List.of(id));
         for (JsonNode other : all) {
-            if (other.path("replicate").asText().equals(id)) {
-                ids.add(other.path("name").asText());
+            if (other.path("replicate").asString("").equals(id)) {
+                ids.add(other.path("name").asString(""));
             }
         }
         for (String one : ids) {
