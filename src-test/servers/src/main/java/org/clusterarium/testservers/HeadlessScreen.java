@@ -15,7 +15,7 @@ import org.junit.platform.launcher.LauncherSessionListener;
  * Switches off the screen of JavaFX's headless platform before the first test. Windows are still painted, and scenes can still make snapshots.
  * Only a robot's screen capture stays empty.
  *
- * <p>JavaFX 26 copies each frame to that screen pixel by pixel, which took most of the processor time of window tests. The screen also overflows if a window is
+ * <p>JavaFX copies each frame to that screen pixel by pixel, which took most of the processor time of window tests. The screen also overflows if a window is
  * taller than 1000 pixels. JavaFX has no option for this, so the method that copies is replaced by an empty one.
  */
 public final class HeadlessScreen implements LauncherSessionListener {

@@ -76,7 +76,9 @@ final class MessagePackValue {
             if (key.isContainer()) {
                 throw new IOException("a key that JSON cannot show");
             }
-            map.set(key.asString("null"), value(depth + 1));
+            // Python packs keys of the type bytes as binary data
+            String name = key.isBinary() ? new String(key.binaryValue(), MessagePack.UTF8) : key.asString("null");
+            map.set(name, value(depth + 1));
         }
         return map;
     }

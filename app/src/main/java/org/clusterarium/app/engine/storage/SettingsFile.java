@@ -11,6 +11,7 @@ import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The settings file: read leniently, written as a whole or not at all. */
@@ -113,7 +114,11 @@ public final class SettingsFile {
                 return object;
             }
         } catch (JacksonException malformed) {
-            throw new IOException(malformed.getMessage(), malformed);
+            TokenStreamLocation at = malformed.getLocation();
+            throw new IOException(
+                    "malformed JSON"
+                            + (at == null ? "" : " in line " + at.getLineNr() + ", column " + at.getColumnNr()),
+                    malformed);
         }
         throw new IOException("not a JSON object");
     }

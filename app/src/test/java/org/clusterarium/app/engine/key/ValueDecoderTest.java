@@ -90,8 +90,8 @@ class ValueDecoderTest {
 
     @Test
     void messagePackHasKeysAndValuesThatJsonLacks() {
-        // {1: nil, "b": the bytes 1 and 2, "u": 2^64 - 1, "t": true}
-        assertThat(decode(HexFormat.of().parseHex("8401c0a162c4020102a175cfffffffffffffffffa174c3"))
+        // {1: nil, the byte "b": the bytes 1 and 2, "u": 2^64 - 1, "t": true}
+        assertThat(decode(HexFormat.of().parseHex("8401c0c40162c4020102a175cfffffffffffffffffa174c3"))
                         .text())
                 .isEqualTo("{\"1\":null,\"b\":\"AQI=\",\"u\":18446744073709551615,\"t\":true}");
     }

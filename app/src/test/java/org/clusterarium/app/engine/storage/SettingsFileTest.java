@@ -101,7 +101,7 @@ class SettingsFileTest {
         Path file = Files.writeString(folder.resolve("settings.json"), "{\"theme\": \"li");
         SettingsFile.Loaded loaded = new SettingsFile(file).load();
         assertThat(loaded.settings()).isEqualTo(Settings.DEFAULT);
-        assertThat(loaded.problem().orElseThrow()).contains(file.toString(), "settings.json.bad");
+        assertThat(loaded.problem().orElseThrow()).contains(file.toString(), "line 1, column 14", "settings.json.bad");
         assertThat(folder.resolve("settings.json.bad")).hasContent("{\"theme\": \"li");
         assertThat(file).doesNotExist();
     }
