@@ -116,6 +116,14 @@ record ConnectionJson(
         return connections;
     }
 
+    /** The entries that {@link #read} leaves out for lack of a name or a valid address. The user can still correct them. */
+    static List<JsonNode> unusable(JsonNode json) {
+        return json.valueStream()
+                .filter(one -> one.path("name").asString("").isBlank()
+                        || addresses(one.path("seeds")).isEmpty())
+                .toList();
+    }
+
     private static AlarmSuppression suppression(JsonNode risks, JsonNode workUntil) {
         SortedMap<String, String> reasons = new TreeMap<>();
         risks.properties()

@@ -9,9 +9,11 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.text.PlainText;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The settings file: read leniently, written as a whole or not at all. */
@@ -33,7 +35,7 @@ public final class SettingsFile {
     /**
      * What was loaded.
      *
-     * @param problem a message for the user if the file could not be used; it was then kept aside
+     * @param problem a message for the user if a connection or the whole file could not be used; such a file was kept aside
      */
     public record Loaded(Settings settings, Optional<String> problem) {}
 
@@ -43,7 +45,9 @@ public final class SettingsFile {
             return new Loaded(Settings.DEFAULT, Optional.empty());
         }
         try {
-            return new Loaded(settingsIn(tree()), Optional.empty());
+            ObjectNode json = tree();
+            Optional<String> problem = unusableConnections(json);
+            return new Loaded(settingsIn(json), problem);
         } catch (IOException e) {
             return new Loaded(Settings.DEFAULT, Optional.of(keepAside(e)));
         }
@@ -53,7 +57,9 @@ public final class SettingsFile {
     public List<ConnectionSettings> connections(Consumer<String> problem) {
         if (Files.exists(file)) {
             try {
-                return ConnectionJson.read(tree().path(CONNECTIONS));
+                ObjectNode json = tree();
+                unusableConnections(json).ifPresent(problem);
+                return ConnectionJson.read(json.path(CONNECTIONS));
             } catch (IOException e) {
                 // the file stays: a collector reads it every few seconds, also while an editor saves it
                 problem.accept(problemText(e) + ".");
@@ -63,7 +69,7 @@ public final class SettingsFile {
     }
 
     /**
-     * Writes the settings. Keys in the file that this version does not know are kept.
+     * Writes the settings. Keys and connections in the file that this version cannot read are kept.
      *
      * @throws IOException if the folder cannot be made or written to; the old file is then as it was
      */
@@ -77,10 +83,14 @@ public final class SettingsFile {
             }
         }
         json.setAll(Json.MAPPER.<ObjectNode>valueToTree(settings.window()));
-        json.set(
-                CONNECTIONS,
-                Json.MAPPER.valueToTree(
-                        settings.connections().stream().map(ConnectionJson::of).toList()));
+        ArrayNode connections = Json.MAPPER.valueToTree(
+                settings.connections().stream().map(ConnectionJson::of).toList());
+        List<String> names =
+                settings.connections().stream().map(ConnectionSettings::name).toList();
+        ConnectionJson.unusable(json.path(CONNECTIONS)).stream()
+                .filter(one -> !names.contains(one.path("name").asString("")))
+                .forEach(connections::add);
+        json.set(CONNECTIONS, connections);
         if (settings.lastDeployment().isPresent()) {
             json.put(LAST_DEPLOYMENT, settings.lastDeployment().get());
         }
@@ -96,6 +106,16 @@ public final class SettingsFile {
         synchronized (SettingsFile.class) {
             save(change.apply(load().settings()));
         }
+    }
+
+    private Optional<String> unusableConnections(ObjectNode json) {
+        List<String> names = ConnectionJson.unusable(json.path(CONNECTIONS)).stream()
+                .map(one -> '"' + PlainText.line(one.path("name").asString("")) + '"')
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("These connections lack a name or a valid address, and are not used: "
+                        + String.join(", ", names) + ". Correct them in " + file + ".");
     }
 
     private static Settings settingsIn(ObjectNode json) {

@@ -107,6 +107,21 @@ class SettingsFileTest {
     }
 
     @Test
+    void aConnectionWithAMistypedAddressIsReportedAndStaysInTheFile() throws IOException {
+        Path file = Files.writeString(folder.resolve("settings.json"), """
+                {"connections": [{"name": "orders", "seeds": ["db:99999"]}]}""");
+        SettingsFile settings = new SettingsFile(file);
+        List<String> problems = new ArrayList<>();
+
+        settings.save(CHOSEN);
+
+        assertThat(settings.connections(problems::add)).isEqualTo(CHOSEN.connections());
+        assertThat(problems).singleElement().asString().contains("\"orders\"", file.toString());
+        assertThat(settings.load().problem()).contains(problems.getFirst());
+        assertThat(Files.readString(file)).containsOnlyOnce("db:99999");
+    }
+
+    @Test
     void keysOfOtherVersionsSurvive() throws IOException {
         Path file = Files.writeString(folder.resolve("settings.json"), "{\"future\": {\"a\": 1}, \"theme\": \"dark\"}");
         new SettingsFile(file).save(CHOSEN);
