@@ -9,6 +9,9 @@ import org.clusterarium.model.topology.BusLink;
 public final class ClusterLinksParser {
     private static final FieldReader FIELD = new FieldReader("CLUSTER LINKS", 0);
 
+    /** Newer servers count the head of the send queue too, which is all that an empty one has. */
+    private static final long EMPTY_QUEUE_BYTES = 48;
+
     private ClusterLinksParser() {}
 
     /** @throws MalformedReplyException naming the reason */
@@ -20,10 +23,11 @@ public final class ClusterLinksParser {
 
     private static BusLink link(NodeReply reply) {
         Map<String, NodeReply> fields = FIELD.fields("link", reply);
+        long used = FIELD.number("send-buffer-used", fields.get("send-buffer-used"));
         return new BusLink(
                 FIELD.nodeId(FieldReader.text(fields, "node")),
                 FieldReader.text(fields, "direction").equals("to"),
                 FIELD.number("create-time", fields.get("create-time")),
-                FIELD.number("send-buffer-used", fields.get("send-buffer-used")));
+                used == EMPTY_QUEUE_BYTES ? 0 : used);
     }
 }

@@ -125,6 +125,7 @@ class CapturedRepliesTest {
     void aHealthyNodeHasTwoLinksWithEveryOther(String server) {
         List<BusLink> links = ClusterLinksParser.parse(Captured.of(server).in("healthy", "CLUSTER LINKS"));
         assertThat(links).hasSize(10).allMatch(link -> link.createdMillis() > 1_500_000_000_000L);
+        assertThat(links).allMatch(link -> link.waitingBytes() == 0);
         assertThat(links.stream().filter(BusLink::outgoing).map(BusLink::peer))
                 .hasSize(5)
                 .doesNotHaveDuplicates()
