@@ -98,16 +98,18 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         List<Change> changes = new ArrayList<>();
         PendingPromotions promotions = new PendingPromotions();
         Set<NodeAddress> unproven = new HashSet<>();
+        LastSilence silence = new LastSilence();
         Optional<DeploymentSnapshot> before = Optional.empty();
         for (long time : times.subList(Math.max(0, times.size() - MAX_STATES), times.size())) {
             before = before.isPresent() ? before : history.snapshotAt(deployment, time - 1);
             Optional<DeploymentSnapshot> now = history.snapshotAt(deployment, time)
                     .filter(state -> !state.topology().nodes().isEmpty());
             if (before.isPresent() && now.isPresent()) {
+                silence.note(before.get(), time);
                 changes.addAll(promotions.confirmedBy(now.get()));
                 TopologyChanges.between(
                                 before.get().topology(),
-                                before.get().timeMicros(),
+                                silence.earliestChangeMicros(before.get(), time),
                                 now.get().topology(),
                                 time)
                         .stream()
@@ -247,6 +249,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         LongPredicate isNear = micros -> Math.abs(micros - change.toMicros()) < POLL_LAG_MICROS;
         // servers that were down from the first poll on have no fact of their own
         return incident.endMicros().stream().anyMatch(isNear)
+                || incident.facts().stream()
+                        .anyMatch(fact -> fact instanceof IncidentFact.NoAnswer none
+                                && none.untilMicros().stream().anyMatch(isNear))
                 || incident.facts().stream()
                                 .filter(fact -> fact instanceof IncidentFact.Returned && isNear.test(fact.timeMicros())
                                         || fact instanceof IncidentFact.SentinelSilent silent

@@ -103,6 +103,11 @@ public record Incident(
                 && refusals().findAny().isEmpty();
     }
 
+    /** Whether a replica took over in a gap of the polls. No length in this incident includes that failover. */
+    public boolean hasUnseenTakeover() {
+        return facts.stream().anyMatch(fact -> fact instanceof IncidentFact.TookOver && endsGapAt(fact.timeMicros()));
+    }
+
     /** Whether writes are refused, or another outage such as a split brain has no known end. */
     public boolean hasOngoingOutage() {
         return isRefusing() || ongoingOutageFinding().isPresent();

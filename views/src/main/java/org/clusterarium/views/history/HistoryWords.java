@@ -225,6 +225,9 @@ public final class HistoryWords {
         } else if (incident.hadUnseenOutage()) {
             end = text("incident.unseen", end);
         }
+        if (incident.hasUnseenTakeover() && !incident.hadUnseenOutage()) {
+            end = text("incident.alsoUnseen", end);
+        }
         if (incident.hasLostKeys()) {
             // a loss has no length of its own
             end = incident.endMicros().equals(OptionalLong.of(incident.startMicros()))

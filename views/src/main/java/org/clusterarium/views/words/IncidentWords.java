@@ -97,6 +97,7 @@ public final class IncidentWords {
         Stream<IncidentFact> always = incident.facts().stream()
                 .filter(fact -> fact instanceof IncidentFact.KeysLost
                         || fact instanceof IncidentFact.NoAnswer
+                        || isUnseenTakeover(fact, incident)
                         || isLongClusterDown(fact, incident)
                         || hindersFailover(fact, incident) && from < incident.headlineMicros()
                         || incident.ongoingOutageFinding()
@@ -115,6 +116,13 @@ public final class IncidentWords {
                         Stream.concat(first.stream(), rest).map(fact -> sentence(incident, fact)),
                         outages(incident).stream())
                 .collect(Collectors.joining(texts.get("between")));
+    }
+
+    /** Whether a fact is a takeover in a gap of the polls, or that gap. */
+    private static boolean isUnseenTakeover(IncidentFact fact, Incident incident) {
+        return (fact instanceof IncidentFact.TookOver || fact instanceof IncidentFact.Gap)
+                && incident.hasUnseenTakeover()
+                && incident.endsGapAt(fact.timeMicros());
     }
 
     /** The summary leaves out the facts before this moment, which precede its main event. */

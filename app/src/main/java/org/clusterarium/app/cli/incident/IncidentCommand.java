@@ -119,8 +119,11 @@ public abstract class IncidentCommand extends BaseCommand {
                     + words.lengthOf(incident, incident.refusalMicros().getAsLong()) + "; the whole incident: " + end;
         } else if (incident.hadUnseenOutage()) {
             end = "over, of unknown length; the whole incident: " + end;
-        } else if (incident.hasLostKeys()) {
+        } else if (incident.hasLostKeys() || incident.headlineMicros() != incident.startMicros()) {
             end = "the whole incident: " + end;
+        }
+        if (incident.hasUnseenTakeover() && !incident.hadUnseenOutage()) {
+            end = "a failover of unknown length; " + end;
         }
         if (incident.hasLostKeys()) {
             // a loss has no length of its own

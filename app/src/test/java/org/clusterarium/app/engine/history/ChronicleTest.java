@@ -87,6 +87,47 @@ class ChronicleTest {
     }
 
     @Test
+    void aFailoverWhileNoServerAnsweredIsReportedWithThatTime() throws IOException {
+        long back = START + MINUTE;
+        store.put("shop", polled(START, false, 5_000, Set.of()));
+        store.put("shop", polled(back - 500_000, false, 5_000, Set.of()));
+        store.put("shop", polled(back, true, 5_000, Set.of()));
+        store.put(
+                "shop",
+                polled(back + 500_000, true, 5_000, Set.of())
+                        .with(state(back, SECOND, FIRST).topology()));
+        store.put(
+                "shop",
+                incident(
+                        back + 9 * MINUTE,
+                        HealthState.UNKNOWN,
+                        new IncidentFact.NoAnswer(START, OptionalLong.of(back))));
+
+        assertThat(read().changes()).containsExactly(new Change.MasterReplaced(START, back + 500_000, SECOND, FIRST));
+    }
+
+    @Test
+    void theSummaryTellsOfASecondFailoverThatNoPollHasSeen() {
+        long back = START + 2 * MINUTE;
+        NodeId first = AddressId.of(FIRST);
+        NodeId second = AddressId.of(SECOND);
+        Incident both = incident(
+                back,
+                HealthState.OUTAGE,
+                new IncidentFact.MasterFailed(START, first),
+                new IncidentFact.WritesRefused(START, 0, OptionalLong.of(START + 5_000_000)),
+                new IncidentFact.TookOver(START + 5_000_000, second, first),
+                new IncidentFact.NoAnswer(START + MINUTE, OptionalLong.of(back)),
+                new IncidentFact.MasterFailed(back, second),
+                new IncidentFact.TookOver(back, first, second),
+                new IncidentFact.Gap(back, START + MINUTE));
+
+        assertThat(new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC).summary(both))
+                .contains(second.shortForm() + " took over", first.shortForm() + " took over", "This began between");
+        assertThat(words.title(both)).contains("5.0 s", "a failover of unknown length");
+    }
+
+    @Test
     void aReplicaThatRestartsAsAMasterAndIsDemotedAgainHasReplacedNothing() throws IOException {
         store.put("shop", polled(START, true, 5_000, Set.of()));
         store.put("shop", twoMasters(START + 1_000_000));

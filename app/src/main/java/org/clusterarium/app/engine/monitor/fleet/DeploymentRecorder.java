@@ -106,7 +106,10 @@ final class DeploymentRecorder {
 
     /** Returns the parts of a snapshot whose change makes it worth storing. */
     private static List<?> outline(DeploymentSnapshot now) {
-        return now.topology().nodes().stream()
+        List<?> sentinels = now.sentinels().all().stream()
+                .map(sentinel -> List.of(sentinel.address(), sentinel.answers()))
+                .toList();
+        List<?> servers = now.topology().nodes().stream()
                 .sorted(Comparator.comparing(ClusterNode::id))
                 .map(node -> List.of(
                         node.id(),
@@ -117,6 +120,7 @@ final class DeploymentRecorder {
                         now.answers(node.id()),
                         now.health().ok()))
                 .toList();
+        return List.of(servers, sentinels);
     }
 
     /** Writes what is new, unless another process records this deployment. */

@@ -39,6 +39,8 @@ import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,8 +86,14 @@ class RecorderTest {
     }
 
     private DeploymentStatus status(ClusterTopology servers, Incident... seen) {
-        DeploymentSnapshot now = new DeploymentSnapshot(
-                start + MINUTE, servers, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
+        return status(state(start + MINUTE, servers), seen);
+    }
+
+    private static DeploymentSnapshot state(long micros, ClusterTopology servers) {
+        return new DeploymentSnapshot(micros, servers, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
+    }
+
+    private DeploymentStatus status(DeploymentSnapshot now, Incident... seen) {
         HealthVerdict standing = new HealthVerdict(
                 Health.of(List.of(), Health.Circumstances.DEFAULT), AlarmSuppression.NONE, false, OptionalLong.empty());
         return new DeploymentStatus(
@@ -129,6 +137,29 @@ class RecorderTest {
             awaitOnly(collector, ofCollector);
         }
         assertThat(complaints).isEmpty();
+    }
+
+    @Test
+    void aSentinelThatAnswersLaterThanTheServersIsRecordedAtThatTime() throws IOException {
+        NodeAddress address = NodeAddress.of("127.0.0.1", 2);
+        SentinelReport back = new SentinelReport(address, Optional.empty(), "", true, start, false, "", List.of());
+        List<SentinelReport> reports = List.of(back.asUnreachable(), back, back);
+        try (Recorder recorder = new Recorder(file(), complaints::add)) {
+            recorder.follow(session);
+            for (int i = 0; i < reports.size(); i++) {
+                recorder.note(status(state(start + i, ONE_SERVER).with(new SentinelReports(List.of(reports.get(i))))));
+            }
+
+            Await.until("the return is recorded", () -> changes(recorder).equals(List.of(start, start + 1)));
+        }
+    }
+
+    private static List<Long> changes(Recorder recorder) {
+        try {
+            return recorder.history().changes(NAME, 0, Long.MAX_VALUE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
