@@ -159,4 +159,9 @@ public record Notice(Kind kind, List<Object> facts) {
             return level;
         }
     }
+
+    /** Whether none of these notes says that a check of the result was missed or has failed. */
+    public static boolean areVerified(List<Notice> notes) {
+        return notes.stream().noneMatch(note -> note.kind().meansUnverified());
+    }
 }

@@ -19,6 +19,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.MigrationPreview;
 import org.clusterarium.model.migration.MigrationStatus;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
@@ -89,8 +90,9 @@ final class RunningPane extends VBox {
     private Node news() {
         Label requested = named("wish", PageParts.withIcon("", Tone.INFO));
         Label switched = named("switched", PageParts.withIcon("", Tone.OK));
+        Label unverified = named("unverified", PageParts.withIcon("", Tone.WARN));
         VBox trouble = named("trouble", Parts.column("migration-lines"));
-        VBox news = Parts.column("migration-lines", trouble, requested, switched);
+        VBox news = Parts.column("migration-lines", trouble, requested, switched, unverified);
         parts.keep(model.status()
                 .map(MigrationStatus::trouble)
                 .subscribe(now -> trouble.getChildren()
@@ -99,7 +101,10 @@ final class RunningPane extends VBox {
             Parts.showText(
                     requested,
                     model.requestedAction() == Action.NONE ? "" : parts.texts.get("wish." + model.requestedAction()));
-            Parts.showText(switched, status().pauseMillis().isPresent() ? parts.words.switched(status()) : "");
+            String result = status().pauseMillis().isPresent() ? parts.words.switched(status()) : "";
+            boolean isVerified = Notice.areVerified(status().notes());
+            Parts.showText(switched, isVerified ? result : "");
+            Parts.showText(unverified, isVerified ? "" : result);
             Parts.show(trouble, status().trouble().isPresent());
             Parts.show(news, news.getChildren().stream().anyMatch(Node::isVisible));
         }));

@@ -156,7 +156,7 @@ public final class InvestigationWords {
         String variant = list.isEstimated() ? ".estimated" : "";
         String detail = texts.get(
                 "clients.detail" + variant,
-                quantities.count(list.clients().size()),
+                list.clients().size(),
                 quantities.count(list.addresses()),
                 quantities.count(list.rate()));
         return list.flood()

@@ -119,6 +119,9 @@ public final class MigrationWords {
 
     /** The message after a switch, with the length of the pause. */
     public String switched(MigrationStatus status) {
-        return texts.get("switched", status.address(), status.pauseMillis().orElse(0));
+        return texts.get(
+                Notice.areVerified(status.notes()) ? "switched" : "switched.unverified",
+                status.address(),
+                status.pauseMillis().orElse(0));
     }
 }

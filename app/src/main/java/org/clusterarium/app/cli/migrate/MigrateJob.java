@@ -108,7 +108,7 @@ final class MigrateJob {
         }
         List<Notice> notes = work.get();
         notes.forEach(note -> printLines(List.of("[NOTE] " + words.of(note))));
-        boolean isVerified = isVerified(notes)
+        boolean isVerified = Notice.areVerified(notes)
                 && !(command.reopen && notes.stream().anyMatch(note -> note.kind() == Kind.STILL_READ_ONLY));
         String checks = notes.stream().anyMatch(note -> note.kind() == Kind.REOPENED)
                 ? ""
@@ -119,10 +119,6 @@ final class MigrateJob {
                         true, isVerified, notes.stream().map(this::note).toList()),
                 () -> console.println(mark(isVerified) + "The migration is finished." + (isVerified ? checks : "")));
         return 0;
-    }
-
-    private static boolean isVerified(List<Notice> notes) {
-        return notes.stream().noneMatch(note -> note.kind().meansUnverified());
     }
 
     private static String mark(boolean isVerified) {
@@ -178,7 +174,7 @@ final class MigrateJob {
             if (failure.isPresent()) {
                 return console.failed(sentence(failure.get()) + System.lineSeparator() + nextSteps);
             }
-            String mark = last.pauseMillis().isPresent() ? mark(isVerified(last.notes())) : "[STOPPED] ";
+            String mark = last.pauseMillis().isPresent() ? mark(Notice.areVerified(last.notes())) : "[STOPPED] ";
             console.printResult(() -> document(preview, Optional.of(last)), () -> console.println(mark + nextSteps));
             return 0;
         }
@@ -299,7 +295,7 @@ final class MigrateJob {
                     last.comparison().differences(),
                     last.switches(),
                     last.pauseMillis(),
-                    last.pauseMillis().isPresent() && isVerified(last.notes()),
+                    last.pauseMillis().isPresent() && Notice.areVerified(last.notes()),
                     last.comparison().examples().stream()
                             .map(one -> new Key(
                                     one.key().name(),

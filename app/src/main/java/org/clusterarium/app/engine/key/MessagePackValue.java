@@ -78,7 +78,9 @@ final class MessagePackValue {
             }
             // Python packs keys of the type bytes as binary data
             String name = key.isBinary() ? new String(key.binaryValue(), MessagePack.UTF8) : key.asString("null");
-            map.set(name, value(depth + 1));
+            if (map.replace(name, value(depth + 1)) != null) {
+                throw new IOException("two keys that JSON cannot tell apart");
+            }
         }
         return map;
     }

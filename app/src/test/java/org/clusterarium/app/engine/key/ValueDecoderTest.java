@@ -97,8 +97,8 @@ class ValueDecoderTest {
     }
 
     @Test
-    void incompleteMessagePackAndMoreThanOneValueAreBytes() {
-        assertThat(List.of("9201", "91a561", "910101", "91c1"))
+    void valuesThatJsonCannotShowAsAWholeAreNotDecoded() {
+        assertThat(List.of("9201", "91a561", "910101", "91c1", "8201a161a131a162"))
                 .allSatisfy(hex ->
                         assertThat(decode(HexFormat.of().parseHex(hex)).forms()).containsExactly(Form.BINARY));
         assertThat(decode("[1] [2]".getBytes(StandardCharsets.UTF_8)).forms()).containsExactly(Form.TEXT);
