@@ -146,6 +146,10 @@ public final class SeedText {
         if (host.isEmpty() || !NodeAddress.isHost(host)) {
             throw new IllegalArgumentException("Not an address (host:port): " + withoutSecrets(text));
         }
+        // Java would take the number for an IPv4 address, and a stranger there would get the password
+        if (!hasPort && host.matches("[0-9]+")) {
+            throw new IllegalArgumentException("A number alone is not an address. Write host:port, with a colon");
+        }
         int port = hasPort ? port(text, text.substring(colon + 1)) : DEFAULT_PORT;
         return new NodeAddress(host, port, 0);
     }

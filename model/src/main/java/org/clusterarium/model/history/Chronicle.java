@@ -72,7 +72,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                                 || reportsReturn(incident, change)
                                 || reportsLoss(incident, change)
                                 || reportsSilence(incident, change)
-                                || isRestartNoise(incident, change)))
+                                || isRestartNoise(incident, change, seen)))
                 .forEach(change -> addOrMerge(changes, change));
         operations.stream()
                 .filter(operation -> operation.toMicros() >= fromMicros)
@@ -207,12 +207,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         return change instanceof Change.MasterReplaced replaced
                 && incident.facts().stream()
                         .anyMatch(fact -> fact instanceof IncidentFact.TookOver takeover
-                                && replaced.successor()
-                                        .withoutBus()
-                                        .equals(incident.addresses()
-                                                .getOrDefault(
-                                                        takeover.replica(),
-                                                        replaced.successor().withoutBus()))
+                                && isSuccessor(takeover, replaced, incident)
                                 && Math.abs(fact.timeMicros() - change.toMicros()) < POLL_LAG_MICROS);
     }
 
@@ -250,8 +245,10 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         // servers that were down from the first poll on have no fact of their own
         return incident.endMicros().stream().anyMatch(isNear)
                 || incident.facts().stream()
-                        .anyMatch(fact -> fact instanceof IncidentFact.NoAnswer none
-                                && none.untilMicros().stream().anyMatch(isNear))
+                        .anyMatch(fact ->
+                                (fact instanceof IncidentFact.NoAnswer || fact instanceof IncidentFact.NewFinding)
+                                        && ((IncidentFact.Lasting) fact)
+                                                .untilMicros().stream().anyMatch(isNear))
                 || incident.facts().stream()
                                 .filter(fact -> fact instanceof IncidentFact.Returned && isNear.test(fact.timeMicros())
                                         || fact instanceof IncidentFact.SentinelSilent silent
@@ -261,13 +258,37 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     }
 
     /** Whether roles changed just as all servers came back. They start with their old configuration, and then learn of an earlier failover again. */
-    private static boolean isRestartNoise(Incident incident, Change change) {
-        return (change instanceof Change.MasterReplaced || change instanceof Change.SlotsMoved)
-                && incident.facts().stream().anyMatch(IncidentFact.TookOver.class::isInstance)
-                && incident.facts().stream()
-                        .anyMatch(fact -> fact instanceof IncidentFact.NoAnswer none
-                                && none.untilMicros().stream()
-                                        .anyMatch(back -> Math.abs(change.toMicros() - back) < POLL_LAG_MICROS));
+    private static boolean isRestartNoise(Incident incident, Change change, List<Change> seen) {
+        return incident.facts().stream()
+                .filter(fact -> fact instanceof IncidentFact.NoAnswer none
+                        && none.untilMicros().stream()
+                                .anyMatch(back -> Math.abs(change.toMicros() - back) < POLL_LAG_MICROS))
+                .flatMap(silence -> incident.facts().stream().filter(fact -> fact.timeMicros() < silence.timeMicros()))
+                .anyMatch(fact -> fact instanceof IncidentFact.TookOver earlier
+                        && (change instanceof Change.SlotsMoved
+                                || change instanceof Change.MasterReplaced replaced
+                                        && repeats(replaced, earlier, incident, seen)));
+    }
+
+    /** Whether a replacement leaves the roles as an earlier takeover had made them. One that lasts, or is of another shard, is a further failover. */
+    private static boolean repeats(
+            Change.MasterReplaced change, IncidentFact.TookOver earlier, Incident incident, List<Change> seen) {
+        List<Change> opposites = seen.stream()
+                .filter(other -> other instanceof Change.MasterReplaced back
+                        && back.successor().equals(change.former())
+                        && back.former().equals(change.successor())
+                        && back.toMicros() > earlier.timeMicros() + POLL_LAG_MICROS)
+                .toList();
+        return opposites.isEmpty()
+                ? isSuccessor(earlier, change, incident)
+                : opposites.stream().anyMatch(back -> Math.abs(back.toMicros() - change.toMicros()) < POLL_LAG_MICROS);
+    }
+
+    /** Whether a takeover and a replacement have the same successor. One without a known address counts as the same. */
+    private static boolean isSuccessor(
+            IncidentFact.TookOver takeover, Change.MasterReplaced change, Incident incident) {
+        NodeAddress successor = change.successor().withoutBus();
+        return successor.equals(incident.addresses().getOrDefault(takeover.replica(), successor));
     }
 
     /** Whether an incident is only a state through which an operation has passed. An outage is an incident, except for the gap in a planned failover. */

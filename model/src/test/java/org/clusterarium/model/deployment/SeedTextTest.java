@@ -64,7 +64,7 @@ class SeedTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"h:0", "h:65536", "h:port", ":7000", "http://h", "redis://"})
+    @ValueSource(strings = {"h:0", "h:65536", "h:port", ":7000", "http://h", "redis://", "h 7000", "h;7000"})
     void textThatIsNoAddressIsNamed(String text) {
         assertThatThrownBy(() -> SeedText.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -52,6 +52,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Incidents, operations and changes of the topology, read from one store. */
 class ChronicleTest {
@@ -234,6 +236,27 @@ class ChronicleTest {
                         new IncidentFact.NoAnswer(START + MINUTE, OptionalLong.of(back))));
 
         assertThat(read().changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 5 * MINUTE})
+    void aLastingFailoverInASilenceStaysListedBesideAnotherOneOfItsIncident(long otherMicros) throws IOException {
+        long back = START + 2 * MINUTE;
+        store.put("shop", state(back, SECOND, FIRST));
+        store.put("shop", state(back + 1_000_000, FIRST, SECOND));
+        List<IncidentFact> facts = List.of(
+                new IncidentFact.TookOver(START + otherMicros, AddressId.of(SECOND), AddressId.of(FIRST)),
+                new IncidentFact.NoAnswer(START + MINUTE, OptionalLong.of(back)));
+        store.put(
+                "shop",
+                new Incident(
+                        START,
+                        OptionalLong.of(back + 9 * MINUTE),
+                        HealthState.OUTAGE,
+                        facts,
+                        Map.of(AddressId.of(SECOND), SECOND)));
+
+        assertThat(read().changes()).containsExactly(new Change.MasterReplaced(back, back + 1_000_000, FIRST, SECOND));
     }
 
     private static DeploymentSnapshot withSlotsOfFirst(long micros, int count) {
