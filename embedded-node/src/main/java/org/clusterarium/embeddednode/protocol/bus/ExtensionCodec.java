@@ -73,41 +73,31 @@ final class ExtensionCodec {
     }
 
     private static int type(PingExtension extension) {
-        if (extension instanceof PingExtension.Hostname) {
-            return HOSTNAME;
-        } else if (extension instanceof PingExtension.HumanNodename) {
-            return HUMAN_NODENAME;
-        } else if (extension instanceof PingExtension.ForgottenNode) {
-            return FORGOTTEN_NODE;
-        } else if (extension instanceof PingExtension.ShardId) {
-            return SHARD_ID;
-        } else if (extension instanceof PingExtension.ClientIpv4) {
-            return CLIENT_IPV4;
-        } else if (extension instanceof PingExtension.ClientIpv6) {
-            return CLIENT_IPV6;
-        }
-        return ((PingExtension.Unknown) extension).type();
+        return switch (extension) {
+            case PingExtension.Hostname _ -> HOSTNAME;
+            case PingExtension.HumanNodename _ -> HUMAN_NODENAME;
+            case PingExtension.ForgottenNode _ -> FORGOTTEN_NODE;
+            case PingExtension.ShardId _ -> SHARD_ID;
+            case PingExtension.ClientIpv4 _ -> CLIENT_IPV4;
+            case PingExtension.ClientIpv6 _ -> CLIENT_IPV6;
+            case PingExtension.Unknown unknown -> unknown.type();
+        };
     }
 
     private static byte[] data(PingExtension extension) {
-        if (extension instanceof PingExtension.Hostname hostname) {
-            return terminated(hostname.value());
-        } else if (extension instanceof PingExtension.HumanNodename nodename) {
-            return terminated(nodename.value());
-        } else if (extension instanceof PingExtension.ClientIpv4 ip) {
-            return terminated(ip.value());
-        } else if (extension instanceof PingExtension.ClientIpv6 ip) {
-            return terminated(ip.value());
-        } else if (extension instanceof PingExtension.ShardId shard) {
-            return shard.value().getBytes(StandardCharsets.ISO_8859_1);
-        } else if (extension instanceof PingExtension.ForgottenNode forgotten) {
-            byte[] id = forgotten.id().value().getBytes(StandardCharsets.ISO_8859_1);
-            return ByteBuffer.allocate(FORGOTTEN_NODE_DATA_LENGTH)
-                    .put(id)
-                    .putLong(forgotten.ttlSeconds())
-                    .array();
-        }
-        return ((PingExtension.Unknown) extension).data();
+        return switch (extension) {
+            case PingExtension.Hostname hostname -> terminated(hostname.value());
+            case PingExtension.HumanNodename nodename -> terminated(nodename.value());
+            case PingExtension.ClientIpv4 ip -> terminated(ip.value());
+            case PingExtension.ClientIpv6 ip -> terminated(ip.value());
+            case PingExtension.ShardId shard -> shard.value().getBytes(StandardCharsets.ISO_8859_1);
+            case PingExtension.ForgottenNode forgotten ->
+                ByteBuffer.allocate(FORGOTTEN_NODE_DATA_LENGTH)
+                        .put(forgotten.id().value().getBytes(StandardCharsets.ISO_8859_1))
+                        .putLong(forgotten.ttlSeconds())
+                        .array();
+            case PingExtension.Unknown unknown -> unknown.data();
+        };
     }
 
     private static byte[] terminated(String text) {
