@@ -40,5 +40,13 @@ public record ChartData(
     }
 
     /** A figure at a time of the deployment's clock. */
-    public record Point(long timeMicros, double value) {}
+    public record Point(long timeMicros, double value) {
+        /** The value of a poll in which no server has told the figure. A chart interrupts its line there. */
+        public static final double UNKNOWN = Double.NaN;
+
+        /** Whether the value was observed. */
+        public boolean isKnown() {
+            return !Double.isNaN(value);
+        }
+    }
 }

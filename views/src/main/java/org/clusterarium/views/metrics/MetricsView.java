@@ -122,10 +122,7 @@ public final class MetricsView extends StackPane {
     }
 
     private static OptionalDouble peak(List<Point> points) {
-        return points.stream()
-                .mapToDouble(Point::value)
-                .filter(Double::isFinite)
-                .max();
+        return points.stream().filter(Point::isKnown).mapToDouble(Point::value).max();
     }
 
     private void show(ChartData data) {
@@ -146,10 +143,10 @@ public final class MetricsView extends StackPane {
         opsNow.setText(opsAt.isPresent() ? messages.get("now.ops", rounded(opsAt.getAsDouble())) : "");
         lagNow.setText(bytes(at(data, data.lagBytes())));
         memoryNow.setText(bytes(at(data, data.memoryBytes())));
-        double total = data.messagesPerSecond().values().stream()
-                .mapToDouble(points -> at(data, points).orElse(0))
-                .sum();
-        busNow.setText(data.messagesPerSecond().isEmpty() ? "" : messages.get("now.bus", rounded(total)));
+        OptionalDouble total = data.messagesPerSecond().values().stream()
+                .flatMapToDouble(points -> at(data, points).stream())
+                .reduce(Double::sum);
+        busNow.setText(total.isPresent() ? messages.get("now.bus", rounded(total.getAsDouble())) : "");
     }
 
     private String bytes(OptionalDouble value) {
@@ -160,12 +157,12 @@ public final class MetricsView extends StackPane {
         return quantities.count(value);
     }
 
-    /** The latest value at or before the moment. */
+    /** The latest value at or before the moment; empty if that is unknown. */
     private static OptionalDouble at(ChartData data, List<Point> points) {
         OptionalDouble latest = OptionalDouble.empty();
         for (Point point : points) {
             if (point.timeMicros() <= data.momentMicros()) {
-                latest = OptionalDouble.of(point.value());
+                latest = point.isKnown() ? OptionalDouble.of(point.value()) : OptionalDouble.empty();
             }
         }
         return latest;

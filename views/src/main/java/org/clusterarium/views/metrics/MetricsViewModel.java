@@ -5,7 +5,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -75,7 +74,7 @@ public final class MetricsViewModel {
             }
             ops.add(new Point(snapshot.timeMicros(), sum(snapshot, NodeStatus::opsPerSecond)));
             memory.add(new Point(snapshot.timeMicros(), sum(snapshot, NodeStatus::usedMemoryBytes)));
-            largestLag(snapshot).ifPresent(bytes -> lag.add(new Point(snapshot.timeMicros(), bytes)));
+            lag.add(new Point(snapshot.timeMicros(), largestLag(snapshot)));
         }
         return new ChartData(
                 from,
@@ -99,14 +98,22 @@ public final class MetricsViewModel {
         return snapshot.nodes().values().stream()
                 .filter(NodeStatus::reachable)
                 .mapToDouble(figure)
-                .sum();
+                .reduce(Double::sum)
+                .orElse(Point.UNKNOWN);
     }
 
-    private static OptionalLong largestLag(DeploymentSnapshot snapshot) {
+    private static double largestLag(DeploymentSnapshot snapshot) {
         return snapshot.nodes().values().stream()
                 .filter(NodeStatus::reachable)
                 .flatMapToLong(node -> node.lagBytes().stream())
-                .max();
+                .asDoubleStream()
+                .max()
+                .orElse(Point.UNKNOWN);
+    }
+
+    /** Whether no server has answered the last poll before this time. */
+    private static boolean isSilent(Timeline timeline, long micros) {
+        return timeline.snapshotAt(micros).nodes().values().stream().noneMatch(NodeStatus::reachable);
     }
 
     private static List<Long> faults(Timeline timeline, long from, long to) {
@@ -151,7 +158,9 @@ public final class MetricsViewModel {
             if (count != null
                     || !timeline.snapshots(micros - SECOND_MICROS / 2, micros + 3 * SECOND_MICROS / 2)
                             .isEmpty()) {
-                answer.forEach((type, points) -> points.add(new Point(micros, count == null ? 0 : count.of(type))));
+                double uncounted = isInferred && isSilent(timeline, micros + SECOND_MICROS) ? Point.UNKNOWN : 0;
+                answer.forEach(
+                        (type, points) -> points.add(new Point(micros, count == null ? uncounted : count.of(type))));
             }
         }
         return answer;

@@ -2,14 +2,18 @@ package org.clusterarium.views.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.SampleDeployment;
@@ -56,6 +60,38 @@ class MetricsViewModelTest {
         metrics.pulse(FRAME);
 
         assertThat(metrics.data().get().memoryBytes()).isNotEmpty().allMatch(point -> point.value() > 0);
+    }
+
+    @Test
+    void noFigureIsKnownWhileNoServerAnswers() {
+        long end = SampleDeployment.END + 10_000_000;
+        SampleDeployment sample = new SampleDeployment(end);
+        sample.setKind(DeploymentKind.REMOTE);
+        DeploymentSnapshot last = sample.timeline().snapshotAt(SampleDeployment.END);
+        Map<NodeId, NodeStatus> silent = new HashMap<>(last.nodes());
+        silent.replaceAll((id, status) -> status.silent(ProcessState.UNKNOWN));
+        for (long micros = SampleDeployment.END + 1_000_000; micros <= end; micros += 1_000_000) {
+            ((RecordedTimeline) sample.timeline())
+                    .append(new DeploymentSnapshot(
+                            micros, last.topology(), List.of(), silent, last.health(), ProbeReport.NONE, Map.of()));
+        }
+        moment.deployment().set(Optional.of(sample));
+
+        metrics.pulse(FRAME);
+
+        ChartData data = metrics.data().get();
+        assertThat(List.of(
+                        data.opsPerSecond(),
+                        data.memoryBytes(),
+                        data.lagBytes(),
+                        data.messagesPerSecond().get(BusMessageType.PING)))
+                .allSatisfy(points -> {
+                    assertThat(points).anyMatch(ChartData.Point::isKnown);
+                    assertThat(points)
+                            .filteredOn(point -> point.timeMicros() > SampleDeployment.END + 1_000_000)
+                            .isNotEmpty()
+                            .noneMatch(ChartData.Point::isKnown);
+                });
     }
 
     @Test
