@@ -355,8 +355,8 @@ public record ServerState(
         return hasKeyCount() && keys() == 0;
     }
 
-    /** A server that hides INFO or still loads its data also shows no keys. */
-    private boolean hasKeyCount() {
+    /** Whether {@link #keys} was observed. A server that hides INFO or still loads its data also shows no keys. */
+    public boolean hasKeyCount() {
         return !equals(UNKNOWN)
                 && Collections.disjoint(obstacles(), Set.of(WriteObstacle.UNTOLD, WriteObstacle.LOADING));
     }

@@ -2,6 +2,8 @@ package org.clusterarium.model.plan;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
@@ -24,9 +26,7 @@ public final class BackupPlanner {
             throw new RefusedException(PlanObstacle.BACKUP_NOT_WHOLE, SlotSet.ALL.minus(covered));
         }
         PlanBuilder plan = PlanBuilder.of(PlanKind.BACKUP, picture);
-        List<ClusterNode> owners = picture.usableMasters().stream()
-                .filter(picture.topology()::isServing)
-                .toList();
+        List<ClusterNode> owners = owners(picture);
         if (owners.isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_MASTER_ANSWERS);
         }
@@ -36,6 +36,22 @@ public final class BackupPlanner {
             plan.add(new PlanStep.SaveData(read.id(), master.id()));
         }
         return (hasSlots ? plan.add(new PlanStep.SaveTopology()) : plan).build();
+    }
+
+    /** The number of keys that a backup would have now, in all databases. Empty if a master does not tell its count. */
+    public static OptionalLong keys(ClusterPicture picture) {
+        List<ServerState> masters = owners(picture).stream()
+                .map(master -> picture.factsOf(master.id()))
+                .toList();
+        return masters.stream().allMatch(ServerState::hasKeyCount)
+                ? OptionalLong.of(masters.stream().mapToLong(ServerState::keys).sum())
+                : OptionalLong.empty();
+    }
+
+    private static List<ClusterNode> owners(ClusterPicture picture) {
+        return picture.usableMasters().stream()
+                .filter(picture.topology()::isServing)
+                .toList();
     }
 
     /**

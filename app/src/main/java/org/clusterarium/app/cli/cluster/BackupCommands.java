@@ -58,9 +58,31 @@ public final class BackupCommands {
         @Override
         protected PreviewedPlan plan(Surveyed cluster) throws IOException {
             replacesBackup = new BackupFiles(Path.of(words.getLast())).hasBackup();
-            return cluster.with(
-                    BackupPlanner.plan(cluster.picture(), fromReplicas),
-                    replacesBackup ? List.of("This replaces the earlier backup in " + words.getLast()) : List.of());
+            Plan plan = BackupPlanner.plan(cluster.picture(), fromReplicas);
+            if (!replacesBackup) {
+                return cluster.with(plan);
+            }
+            String note = "This replaces the earlier backup in " + words.getLast();
+            long earlierKeys = earlierKeys();
+            long keys = BackupPlanner.keys(cluster.picture()).orElse(earlierKeys);
+            if (2 * keys < earlierKeys) {
+                note += ". That backup has " + Counted.of(earlierKeys, "key") + ", but the servers have only "
+                        + Counted.of(keys, "key");
+                if (lacksConsentToLoss()) {
+                    throw new IllegalStateException(
+                            note + ". Nothing was changed. Name another folder, or add --lose-writes.");
+                }
+            }
+            return cluster.with(plan, List.of(note));
+        }
+
+        /** The keys that a restore of the earlier backup would bring back; 0 if it cannot be restored. */
+        private long earlierKeys() throws IOException {
+            try {
+                return BackupScan.of(Path.of(words.getLast())).content().keys();
+            } catch (RefusedException unusable) {
+                return 0;
+            }
         }
 
         /** A backup changes no server, so only the loss of an earlier one needs a confirmation. */

@@ -172,6 +172,11 @@ public abstract class OperationCommand extends ServerCommand {
         return accepted;
     }
 
+    /** Whether the plan would begin without a question, although the user has not accepted a loss with {@code --lose-writes}. */
+    protected final boolean lacksConsentToLoss() {
+        return yes && !dryRun && !loseWrites;
+    }
+
     @Override
     protected final int run() throws IOException {
         ConnectionRequest request = servers();
@@ -295,7 +300,7 @@ public abstract class OperationCommand extends ServerCommand {
             if (yes && !stopWrites) {
                 planned.requireNo(Harm.STOP_WRITES, gateway);
             }
-            if (yes && !loseWrites) {
+            if (lacksConsentToLoss()) {
                 planned.requireNo(Harm.LOSE_WRITES, gateway);
             }
             if (yes && !evict) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.operation.backup.BackupScan;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -122,6 +123,29 @@ class CommandCasesTest {
         assertThat(commands.said()).contains("This replaces the earlier backup", "nothing was changed");
         assertThat(commands.execute("cluster", "backup", seed, saved.toString(), "--yes"))
                 .isZero();
+    }
+
+    @Test
+    void aBackupOfAnEmptiedServerReplacesAFullOneOnlyWithConsent() throws IOException {
+        Path saved = folder.resolve("saved");
+        try (RedisProcess server = RedisProcess.start("--repl-diskless-sync-delay", "0")) {
+            String address = server.address().hostAndPort();
+            server.send("MSET", "a", "1", "b", "2", "c", "3");
+            assertThat(commands.execute("cluster", "backup", address, saved.toString()))
+                    .as(commands.said())
+                    .isZero();
+            server.send("DEL", "a", "b");
+
+            assertThat(commands.execute("cluster", "backup", address, saved.toString(), "--yes"))
+                    .isOne();
+            assertThat(commands.said()).contains("has 3 keys, but the servers have only 1 key", "--lose-writes");
+            assertThat(BackupScan.of(saved).content().keys()).isEqualTo(3);
+
+            assertThat(commands.execute("cluster", "backup", address, saved.toString(), "--yes", "--lose-writes"))
+                    .as(commands.said())
+                    .isZero();
+            assertThat(BackupScan.of(saved).content().keys()).isOne();
+        }
     }
 
     @Test
