@@ -64,6 +64,8 @@ public final class IncidentTracker {
         private Optional<FindingSymptoms> findings = Optional.empty();
         private Optional<Symptom> noAnswer = Optional.empty();
         private PollResult last;
+        /** The last poll in which a server answered; the first poll if none has. */
+        private PollResult lastAnswered;
         /** Whether the last poll proved that clients were served. Otherwise a failure after a gap may be older than the gap. */
         private boolean wasServing;
 
@@ -71,6 +73,7 @@ public final class IncidentTracker {
 
         Watch(PollResult first) {
             last = first;
+            lastAnswered = first;
             gap = Optional.of(IncidentFact.Gap.before(first.timeMicros()));
         }
 
@@ -115,7 +118,8 @@ public final class IncidentTracker {
                         .ifPresent(symptom -> nodes.noteEndOfSilence(symptom.sinceMicros(), changeMicros));
                 noAnswer.ifPresent(symptom -> symptom.end(changeMicros));
                 noAnswer = Optional.empty();
-                nodes.note(last, now, changeMicros, answers.earliestMicros());
+                nodes.note(last.withRolesOf(lastAnswered), now, changeMicros, answers.earliestMicros());
+                lastAnswered = now;
                 // silence before the first answer is no loss, so that the first risks count as pre-existing
                 boolean hasLoss = nodes.hasLoss() || last.hasNoAnswer() && findings.isPresent();
                 findings = findings.or(() -> Optional.of(new FindingSymptoms(nowMicros, this::add)));

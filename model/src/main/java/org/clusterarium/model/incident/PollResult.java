@@ -49,6 +49,22 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
         return snapshot.nodes().values().stream().noneMatch(NodeStatus::reachable);
     }
 
+    /**
+     * Returns this poll as the next one must see it. While no server answers, Sentinels can replace a master and list it as a replica.
+     * The result then has the roles and reports of the last poll with answers, so that the comparison finds a failed master.
+     */
+    PollResult withRolesOf(PollResult lastAnswered) {
+        boolean hasDemotion = lastAnswered.topology().masters().stream()
+                .anyMatch(master -> topology()
+                        .node(master.id())
+                        .filter(ClusterNode::isReplica)
+                        .isPresent());
+        return hasDemotion
+                ? new PollResult(
+                        snapshot.with(lastAnswered.topology()).with(lastAnswered.snapshot.sentinels()), timeMicros)
+                : this;
+    }
+
     /** When the latest answer of each answering server arrived. */
     Map<NodeId, Long> serverAnswerMicros() {
         return snapshot.nodes().values().stream()

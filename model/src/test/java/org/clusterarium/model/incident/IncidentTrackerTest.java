@@ -1262,6 +1262,33 @@ class IncidentTrackerTest {
     }
 
     @Test
+    void aMasterThatSentinelsReplaceWhileNoServerCanBeReadHasFailedAsAMaster() {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode replica = server(2, Optional.of(master.id()));
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, replica));
+        sentinels = new Sentinels(3).reports();
+        poll(30);
+        dead = Set.of(master.id(), replica.id());
+        long lost = poll(40);
+        // the Sentinels answer again first, and list the dead master as a replica
+        topology = topology.with(List.of(server(1, Optional.of(replica.id())), replica));
+        poll(1);
+        dead = Set.of(master.id());
+        topology = topology.with(
+                List.of(server(1, Optional.of(replica.id())).with(NodeFlag.FAIL, true), server(2, Optional.empty())));
+        sentinels = SentinelReports.EMPTY;
+        long back = poll(10);
+
+        assertThat(only().facts())
+                .contains(
+                        new IncidentFact.MasterFailed(back, master.id()),
+                        new IncidentFact.TookOver(back, replica.id(), master.id()),
+                        new IncidentFact.Gap(back, lost))
+                .noneMatch(IncidentFact.ReplicaFailed.class::isInstance);
+        assertThat(only().refusalMicros()).isEmpty();
+    }
+
+    @Test
     void aTakeoverIsDatedAfterTheLastAnswerOfTheReplicaAlthoughItsNextOneIsLate() {
         ClusterNode master = server(1, Optional.empty());
         ClusterNode replica = server(2, Optional.of(master.id()));
