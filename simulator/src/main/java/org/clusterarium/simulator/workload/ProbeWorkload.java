@@ -34,7 +34,6 @@ public final class ProbeWorkload implements AutoCloseable {
 
     private static final int MIN_BEATS_PER_SECOND = 20;
     private static final int MIN_IDLE_BEATS_PER_SECOND = 2;
-    private static final long REFRESH_MICROS = 100_000;
     /** A timeout noticed this much too late is blamed on a pause of this process: the reply may have arrived in time. */
     private static final long LOCAL_PAUSE_MICROS = 100_000;
 
@@ -45,6 +44,7 @@ public final class ProbeWorkload implements AutoCloseable {
     private final LongSupplier nowMicros;
     private final ProbeLedger ledger = new ProbeLedger();
     private final ProbeClient client;
+    private final RouteRefresh refresh = new RouteRefresh();
     private final ScheduledExecutorService scheduler;
     private final AtomicInteger inFlight = new AtomicInteger();
     private final CompletableFuture<Void> firstWrite = new CompletableFuture<>();
@@ -54,7 +54,6 @@ public final class ProbeWorkload implements AutoCloseable {
 
     private long startedNanos;
     private long sent;
-    private long refreshedMicros;
     /** A write was skipped because its slot had no known owner. A node of a new cluster may list only some masters. */
     private boolean hasMissedSlots;
 
@@ -264,14 +263,11 @@ public final class ProbeWorkload implements AutoCloseable {
     }
 
     private void refreshRoutes() {
-        long now = nowMicros.getAsLong();
-        boolean unknown = hasMissedSlots || client.owner(0) == null;
-        if (now - refreshedMicros < REFRESH_MICROS || !(unknown || client.isOutdated())) {
-            return;
+        boolean isStale = hasMissedSlots || client.owner(0) == null || client.isOutdated();
+        if (refresh.begin(nowMicros.getAsLong(), isStale)) {
+            hasMissedSlots = false;
+            client.refreshRoutes();
         }
-        refreshedMicros = now;
-        hasMissedSlots = false;
-        client.refreshRoutes();
     }
 
     /** Reads the key of every written slot into the ledger; returns whether all reads succeeded. */
