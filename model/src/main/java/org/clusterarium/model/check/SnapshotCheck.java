@@ -178,7 +178,12 @@ public final class SnapshotCheck {
         }
     }
 
-    /** Outside a cluster: reports replicas that have no answering master, and several masters that accept writes. */
+    /** Whether a server answers, or is silent only to this program: no server or Sentinel has lost it. */
+    private boolean mayServe(NodeId server) {
+        return now.answers(server) || findings.contains(new MembershipFinding.NotAsked(server));
+    }
+
+    /** Outside a cluster: reports replicas that have lost their master, and several masters that accept writes. */
     private void addMissingOrRivalMasters() {
         List<NodeId> masters = topology.masters().stream()
                 .map(ClusterNode::id)
@@ -187,7 +192,7 @@ public final class SnapshotCheck {
         int wanted = Math.max(1, now.sentinels().masterNames().size());
         List<NodeId> orphans = topology.nodes().stream()
                 .filter(node -> node.isReplica() && now.answers(node.id()))
-                .filter(node -> node.masterId().filter(now::answers).isEmpty())
+                .filter(node -> node.masterId().filter(this::mayServe).isEmpty())
                 .map(ClusterNode::id)
                 .toList();
         boolean isReported = findings.stream()

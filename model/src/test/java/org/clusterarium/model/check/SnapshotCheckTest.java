@@ -151,6 +151,20 @@ class SnapshotCheckTest {
     }
 
     @Test
+    void aMasterThatOnlyThisProgramCannotReachIsNoOutage() {
+        DeploymentSnapshot cut = snapshot(PAIR, Set.of(M1), ProcessState.UNKNOWN);
+        Map<NodeId, NodeStatus> linked = new LinkedHashMap<>(cut.nodes());
+        linked.put(R1, status(R1, ProcessState.UNKNOWN, true, true));
+
+        List<Finding> findings = check(cut.withNodes(linked));
+
+        assertThat(findings)
+                .contains(new MembershipFinding.NotAsked(M1))
+                .noneMatch(ServiceFinding.NoMaster.class::isInstance);
+        assertThat(state(findings)).isEqualTo(HealthState.UNKNOWN);
+    }
+
+    @Test
     void missingSentinelsAreNotReportedIfAMasterHidesItsSettings() {
         Finding missed = new ReplicationFinding.NoAutomaticFailover(M1);
         assertThat(unwatched(Map.of("maxmemory", "0"))).contains(missed);

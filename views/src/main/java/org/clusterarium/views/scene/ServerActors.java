@@ -161,6 +161,11 @@ final class ServerActors {
                         && events.hasFailedSince(node.id(), snapshot.timeMicros() - ShownMoments.NEXT_POLL_MICROS);
     }
 
+    /** Whether nothing but its silence tells of a failure. The network of this program can cause that. */
+    private boolean isOnlySilent(ClusterNode node) {
+        return moment.findings().contains(new MembershipFinding.NotAsked(node.id()));
+    }
+
     private boolean hasBus() {
         return snapshot.topology().has(Capability.BUS);
     }
@@ -170,7 +175,7 @@ final class ServerActors {
             return words.phrase(Token.TEXT, "role.handshake");
         }
         // show "down" instead of "replica": Sentinels call a replaced master a replica before it has become one
-        boolean isReplicaOutsideCluster = !hasBus() && node.isReplica();
+        boolean isReplicaOutsideCluster = !hasBus() && node.isReplica() && !isOnlySilent(node);
         if (isDown(node) && (hasFailed(node) || isReplicaOutsideCluster)) {
             return words.phrase(Token.DANGER, hasBus() ? "role.failed" : "role.down");
         }
