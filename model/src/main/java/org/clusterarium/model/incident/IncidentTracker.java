@@ -118,7 +118,8 @@ public final class IncidentTracker {
                         .ifPresent(symptom -> nodes.noteEndOfSilence(symptom.sinceMicros(), changeMicros));
                 noAnswer.ifPresent(symptom -> symptom.end(changeMicros));
                 noAnswer = Optional.empty();
-                nodes.note(last.withRolesOf(lastAnswered), now, changeMicros, answers.earliestMicros());
+                nodes.note(
+                        last.withRolesOf(lastAnswered), now, health.findings(), changeMicros, answers.earliestMicros());
                 lastAnswered = now;
                 // silence before the first answer is no loss, so that the first risks count as pre-existing
                 boolean hasLoss = nodes.hasLoss() || last.hasNoAnswer() && findings.isPresent();

@@ -3,11 +3,14 @@ package org.clusterarium.model.incident;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
@@ -25,9 +28,11 @@ final class MastersWithoutReplica {
      * Compares two polls in which servers answered.
      *
      * @param losses the symptoms of the servers that are lost now
+     * @param findings of the later poll
      * @param changeMicros when a change between the polls probably happened
      */
-    void note(PollResult before, PollResult now, Collection<Symptom> losses, long changeMicros) {
+    void note(
+            PollResult before, PollResult now, Collection<Symptom> losses, List<Finding> findings, long changeMicros) {
         Set<NodeId> serving = new HashSet<>();
         for (ClusterNode master : now.topology().masters()) {
             if (now.topology().isServing(master)) {
@@ -46,11 +51,20 @@ final class MastersWithoutReplica {
                 changeMicros);
         if (losses.stream().allMatch(Symptom::isCertain)) {
             // without a lost server, late answers can show both sides of a planned failover as masters
-            symptoms.values().stream()
+            symptoms.entrySet().stream()
+                    .filter(master -> !mayHaveReplica(master.getKey(), now, findings))
+                    .map(Map.Entry::getValue)
                     .filter(symptom -> !losses.isEmpty()
                             || now.timeMicros() - symptom.sinceMicros() >= Incident.MAX_HANDOVER_MICROS)
                     .forEach(symptom -> symptom.seen(now.timeMicros()));
         }
+    }
+
+    /** Whether a replica is silent only to this program. It may still be connected to its master. */
+    private static boolean mayHaveReplica(NodeId master, PollResult now, List<Finding> findings) {
+        return now.topology().replicasOf(master).stream()
+                .anyMatch(replica -> !now.isReportedDown(replica)
+                        && findings.contains(new MembershipFinding.NotAsked(replica.id())));
     }
 
     private Symptom begin(NodeId master, long sinceMicros) {

@@ -124,10 +124,11 @@ final class NodeSymptoms {
     /**
      * Compares two polls in which servers answered.
      *
+     * @param findings of the later poll
      * @param changeMicros when a change between them probably happened
      * @param answersSinceMicros no answer of the later poll was given before this moment
      */
-    void note(PollResult before, PollResult now, long changeMicros, long answersSinceMicros) {
+    void note(PollResult before, PollResult now, List<Finding> findings, long changeMicros, long answersSinceMicros) {
         this.answersSinceMicros = answersSinceMicros;
         renamed = AddressId.renames(before.topology(), now.topology()).keySet();
         successors.note(before, now, changeMicros, changeMicros == gapEndMicros);
@@ -142,7 +143,7 @@ final class NodeSymptoms {
         keyCounts.losses(now, changeMicros).forEach(this::reportKeysLost);
         updateRefusedWrites(now, changeMicros);
         updateLostServers(now, changeMicros);
-        withoutReplica.note(before, now, lost.values(), changeMicros);
+        withoutReplica.note(before, now, lost.values(), findings, changeMicros);
     }
 
     private void detectLostServers(PollResult before, PollResult now, long changeMicros) {

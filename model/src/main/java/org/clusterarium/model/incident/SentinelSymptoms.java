@@ -39,7 +39,8 @@ final class SentinelSymptoms {
             NodeId id = missing.get(answered);
             if (id != null) {
                 SentinelReports sentinels = now.snapshot().sentinels();
-                long stopped = sentinels.stoppedMicros(sentinels.byKey(id).orElseThrow());
+                long stopped = sentinels.stoppedMicros(
+                        sentinels.byKey(id).orElseThrow(), now.snapshot().timeMicros());
                 // an older sign of life is from before a gap
                 long since = changeMicros - stopped > MAX_UNNOTICED_MICROS
                         ? changeMicros

@@ -123,7 +123,7 @@ public final class ChangeDetector {
                 .ifPresent(earlier -> {
                     long since = sentinel.answers()
                             ? sentinel.asOfMicros()
-                            : now.sentinels().stoppedMicros(sentinel);
+                            : now.sentinels().stoppedMicros(sentinel, now.timeMicros());
                     events.add(new TraceEvent.Answering(
                             Math.min(since, now.timeMicros()), sentinel.key(), sentinel.answers()));
                 });

@@ -26,6 +26,8 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
     private static final String RECONFIGURING = "reconf_slaves";
 
     private static final long HALF_A_PING_MICROS = 500_000;
+    /** A question to a silent Sentinel fails after this time. */
+    private static final long QUESTION_MICROS = 4_000_000;
     /** This program notices a hang within this time. A peer with an older reply has lost the Sentinel for a reason of its own. */
     public static final long MAX_UNNOTICED_MILLIS = 15_000;
 
@@ -248,11 +250,12 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
      * When a silent Sentinel stopped, by the last reply that another one had from it. They ping each other every second, and so notice a hang long before a question
      * of this program times out.
      *
-     * @return microseconds of the deployment's clock; empty if no other Sentinel tells
+     * @return microseconds of the deployment's clock; empty if no other Sentinel has reported since its last answer
      */
-    private OptionalLong stoppedByPeersMicros(NodeAddress sentinel) {
+    private OptionalLong stoppedByPeersMicros(SentinelReport silent) {
+        NodeAddress sentinel = silent.address();
         return all.stream()
-                .filter(SentinelReport::answers)
+                .filter(other -> other.answers() && other.asOfMicros() > silent.asOfMicros() + HALF_A_PING_MICROS)
                 .flatMapToLong(other -> other.masters().stream()
                         .flatMap(master -> master.sentinels().stream())
                         .filter(peer -> peer.address().equals(sentinel) && peer.answerMillis() <= MAX_UNNOTICED_MILLIS)
@@ -262,10 +265,17 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .max();
     }
 
-    /** Estimates when a silent Sentinel stopped: by its last answer, or a later reply to its peers. In microseconds of the deployment's clock. */
-    public long stoppedMicros(SentinelReport silent) {
+    /**
+     * Estimates when a silent Sentinel stopped: by its last reply to its peers, or else by the first question that it has not answered. Its last answer can be much
+     * older, because Sentinels are asked rarely while no view shows them. Times are microseconds of the deployment's clock.
+     *
+     * @param noticedMicros when that question had failed
+     */
+    public long stoppedMicros(SentinelReport silent, long noticedMicros) {
+        boolean wasWatched = noticedMicros - silent.asOfMicros() <= MAX_UNNOTICED_MILLIS * 1_000;
         return Math.max(
-                silent.asOfMicros() + 1, stoppedByPeersMicros(silent.address()).orElse(0));
+                silent.asOfMicros() + 1,
+                stoppedByPeersMicros(silent).orElse(wasWatched ? noticedMicros - QUESTION_MICROS : 0));
     }
 
     /** Whether both say the same about roles and failures. Times and offsets may differ. */

@@ -1288,6 +1288,35 @@ class IncidentTrackerTest {
         assertThat(only().refusalMicros()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aSilentReplicaLeavesItsMasterAloneOnlyIfAServerHasLostItToo(boolean isWitnessed) {
+        poll(30);
+        dead = Set.of(R1);
+        findings = List.of(
+                isWitnessed ? new MembershipFinding.NodeFailed(R1, List.of(M1)) : new MembershipFinding.NotAsked(R1));
+        poll(12);
+
+        assertThat(only().facts().stream().anyMatch(IncidentFact.WithoutReplica.class::isInstance))
+                .isEqualTo(isWitnessed);
+    }
+
+    @Test
+    void aSentinelThatIsAskedRarelyStopsWithItsUnansweredQuestion() {
+        poll(30);
+        SentinelReports.SentinelReport answered = new SentinelReports.SentinelReport(
+                Sentinels.sentinel(1), Optional.empty(), "run", true, now, false, "", List.of());
+        sentinels = new SentinelReports(List.of(answered));
+        poll(10);
+        long asked = now;
+        poll(3);
+        sentinels = new SentinelReports(List.of(answered.asUnreachable()));
+        poll(10);
+
+        assertThat(only().facts())
+                .containsExactly(new IncidentFact.SentinelSilent(asked, answered.key(), OptionalLong.empty()));
+    }
+
     @Test
     void aTakeoverIsDatedAfterTheLastAnswerOfTheReplicaAlthoughItsNextOneIsLate() {
         ClusterNode master = server(1, Optional.empty());

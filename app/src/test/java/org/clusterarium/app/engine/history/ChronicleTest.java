@@ -109,6 +109,19 @@ class ChronicleTest {
     }
 
     @Test
+    void aFailoverInASilenceMayHaveHappenedRightAfterTheLastAnswer() throws IOException {
+        long back = START + MINUTE;
+        DeploymentSnapshot silent = polled(START, false, 5_000, Set.of());
+        store.put("shop", polled(START + 3_000_000, false, 5_000, Set.of()).withNodes(silent.nodes()));
+        store.put(
+                "shop",
+                polled(back, true, 5_000, Set.of())
+                        .with(state(back, SECOND, FIRST).topology()));
+
+        assertThat(read().changes()).contains(new Change.MasterReplaced(START, back, SECOND, FIRST));
+    }
+
+    @Test
     void theSummaryTellsOfASecondFailoverThatNoPollHasSeen() {
         long back = START + 2 * MINUTE;
         NodeId first = AddressId.of(FIRST);
