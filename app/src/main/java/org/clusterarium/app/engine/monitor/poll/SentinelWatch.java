@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +48,8 @@ public final class SentinelWatch implements AutoCloseable {
     /** Interval between two checks whether the servers accept the Sentinels' commands. Permissions change rarely. */
     private static final long TRIAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    private static final long FIRST_SEARCH_SECONDS = 10;
+
     private final Sources sources;
     private final WorkGateway gateway;
     private final SentinelSurvey survey;
@@ -59,6 +62,7 @@ public final class SentinelWatch implements AutoCloseable {
     private final Queue<NodeAddress> added = new ConcurrentLinkedQueue<>();
     private final VoteOrder votes = new VoteOrder();
     private final Thread thread;
+    private final CompletableFuture<Void> firstSearch = new CompletableFuture<>();
     private volatile SentinelReports latest = SentinelReports.EMPTY;
     private volatile boolean closed;
     private volatile BooleanSupplier isHidden = () -> false;
@@ -116,6 +120,14 @@ public final class SentinelWatch implements AutoCloseable {
         return latest;
     }
 
+    /** Like {@link #latest}, but blocks for up to ten seconds until the first search has ended. Before that, empty reports would pass for a lack of Sentinels. */
+    public SentinelReports afterFirstSearch() {
+        firstSearch
+                .completeOnTimeout(null, FIRST_SEARCH_SECONDS, TimeUnit.SECONDS)
+                .join();
+        return latest;
+    }
+
     /** Also polls a new Sentinel, which no other one would list. */
     public void add(NodeAddress sentinel) {
         added.add(sentinel);
@@ -127,6 +139,7 @@ public final class SentinelWatch implements AutoCloseable {
         while (!closed) {
             try {
                 tryPoll(hasEvent);
+                firstSearch.complete(null);
                 hasEvent = awaitEvent();
                 if (hasEvent) {
                     eventNanos = System.nanoTime();
@@ -274,6 +287,7 @@ public final class SentinelWatch implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        firstSearch.complete(null);
         thread.interrupt();
         try {
             thread.join(TimeUnit.SECONDS.toMillis(2));

@@ -448,7 +448,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
         @Override
         public SentinelReports sentinels() {
-            return watch.latest();
+            return watch.afterFirstSearch();
         }
 
         @Override

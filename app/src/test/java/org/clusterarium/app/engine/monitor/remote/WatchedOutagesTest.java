@@ -114,6 +114,23 @@ class WatchedOutagesTest {
     }
 
     @Test
+    void theFirstSurveyKnowsTheSentinelsAlthoughTheServersHaveAnsweredFirst() {
+        try (TestDeployment group =
+                TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1)) {
+            RedisProcess sentinel = group.sentinels().getFirst();
+            ConnectionSettings saved =
+                    ConnectionSettings.to("test", List.of(sentinel.address())).withLastKnown(group.addresses());
+            try (RemoteSession session = watch(saved, journals)) {
+                assertThat(ResetSentinelsTest.picture(session)
+                                .watching()
+                                .reports()
+                                .answering())
+                        .hasSize(1);
+            }
+        }
+    }
+
+    @Test
     void aPausedMasterBesideItsSuccessorIsASplitBrainOnlyAfterItsPause() {
         try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
                 RemoteSession session = open(pair.server(0))) {
