@@ -37,6 +37,8 @@ public record MigrationStatus(
         int switches,
         OptionalLong pauseMillis) {
 
+    private static final long MAX_READY_DELAY_MILLIS = 5_000;
+
     /** The phases of a migration, in their usual order. */
     public enum Phase {
         CONNECTING,
@@ -68,6 +70,11 @@ public record MigrationStatus(
             VALUE,
             EXPIRY
         }
+    }
+
+    /** Whether everything was compared, but the target has not caught up for seconds, as when it hangs. A switch cannot succeed then. */
+    public boolean isBehind() {
+        return phase == Phase.FOLLOWING && delayMillis >= MAX_READY_DELAY_MILLIS;
     }
 
     /** What applications must connect to: the name of their deployment, or its master if that name now leads to a replica. */

@@ -142,11 +142,15 @@ public final class MigrationView extends ScrollPane {
 
     private VBox finished(Finished done) {
         VBox pane = new VBox(headline(parts.texts.get("finished.title")), paragraph(parts.texts.get("finished.text")));
+        VBox notes = Parts.column("migration-lines");
         done.notes().forEach(note -> {
             CopyableText text = new CopyableText(parts.words.of(note));
             ScreenReaderText.name(text, parts.texts.get("notes"));
-            pane.getChildren().add(parts.panel("notes", text));
+            notes.getChildren().add(text);
         });
+        if (!done.notes().isEmpty()) {
+            pane.getChildren().add(parts.panel("notes", notes));
+        }
         pane.getChildren().add(row(parts.button("leave", model::back)));
         return pane;
     }

@@ -106,7 +106,7 @@ public final class MigrationWords {
     /** Describes the migration's current phase in one or two sentences. */
     public String state(MigrationStatus status) {
         return texts.get(
-                "phase." + status.phase(),
+                status.isBehind() ? "phase.BEHIND" : "phase." + status.phase(),
                 status.from(),
                 status.to(),
                 status.copiedKeys(),

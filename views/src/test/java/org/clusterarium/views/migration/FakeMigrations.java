@@ -44,6 +44,7 @@ final class FakeMigrations implements Migrations, Migrations.Sides, Migration {
     Optional<Notice> trouble = Optional.empty();
     long keys;
     long writtenBytes;
+    long delayMillis;
     long limit;
     int switches;
 
@@ -136,7 +137,7 @@ final class FakeMigrations implements Migrations, Migrations.Sides, Migration {
                 1_000,
                 writtenBytes,
                 0,
-                0,
+                delayMillis,
                 limit,
                 new MigrationStatus.Comparison(keys, 0, List.of()),
                 trouble,

@@ -5,15 +5,18 @@ import static org.clusterarium.views.migration.FakeMigrations.preview;
 import static org.clusterarium.views.migration.FakeMigrations.side;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationPreview;
+import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Migrations.Outlook;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.views.migration.RunningMigrationViewModel.Action;
 import org.clusterarium.views.migration.RunningMigrationViewModel.Figures;
+import org.clusterarium.views.words.MigrationWords;
 import org.junit.jupiter.api.Test;
 
 class RunningMigrationViewModelTest {
@@ -34,6 +37,16 @@ class RunningMigrationViewModelTest {
         model.switchOver();
         port.switches++;
         port.switched.complete(null);
+    }
+
+    @Test
+    void aTargetThatHasFallenBehindIsNotCalledReady() {
+        MigrationWords words = new MigrationWords(Locale.ENGLISH);
+        port.phase = MigrationStatus.Phase.FOLLOWING;
+        assertThat(words.state(port.status())).endsWith("Ready to switch.");
+
+        port.delayMillis = 11_000;
+        assertThat(words.state(port.status())).isEqualTo("new is 11 s behind old.");
     }
 
     @Test

@@ -338,6 +338,8 @@ public final class MigrationRun implements Migration {
                     Kind.SERVERS_MISSED,
                     Kind.STILL_READ_ONLY));
         }
+        // earlier attempts at this switch have noted what they waited for
+        progress.withdraw(Set.of(Kind.NO_ANSWER, Kind.NO_MASTER, Kind.SEVERAL_MASTERS, Kind.NOT_NOW));
         progress.note(current.proof());
         for (Inventory side : List.of(now.from(), now.to())) {
             if (side.clocks().size() < side.layout().masters().size()) {
