@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -34,11 +33,9 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.text.Failures;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
@@ -82,6 +79,12 @@ public final class StagedPlanViewModel {
     /** The latest plan that no wizard has made, with its planner. */
     private Map<Plan, Function<ClusterSurvey, Plan>> lastPlanner = Map.of();
 
+    /** The plans of the deployments that are not shown. The keys are weak, so that a closed deployment takes its plan with it. */
+    private final Map<Deployment, ParkedPlan> parked = new WeakHashMap<>();
+
+    private record ParkedPlan(
+            StagedPlan plan, Optional<ClusterSurvey> survey, Map<Plan, Function<ClusterSurvey, Plan>> planner) {}
+
     /** A change to the plan, applied once a fresh survey is available. */
     private interface PlanEdit {
         /** @throws RefusedException why it cannot be planned */
@@ -94,7 +97,7 @@ public final class StagedPlanViewModel {
         surveyRequest = new LatestRequest(windowThread);
         surveyTracker = new SurveyTracker(windowThread);
         keyScanTracker = new SurveyTracker(windowThread);
-        moment.deployment().subscribe((before, after) -> reset());
+        moment.deployment().subscribe(this::switchDeployment);
         moment.snapshot().subscribe(this::updateStaleness);
         moment.snapshot().subscribe(this::dropOldRefusal);
         problem.subscribe(any -> {
@@ -245,24 +248,11 @@ public final class StagedPlanViewModel {
     }
 
     private void removeUnjoinedLabNodes(Plan plan, Lab lab) {
-        DeploymentSnapshot now = moment.snapshot().get();
-        Set<String> members = Stream.concat(
-                        now.topology().nodes().stream().map(ClusterNode::address),
-                        now.sentinels().all().stream()
-                                .filter(one -> !one.masters().isEmpty())
-                                .map(SentinelReports.SentinelReport::address))
-                .map(NodeAddress::hostAndPort)
-                .collect(Collectors.toSet());
-        Stream<NodeAddress> servers = plan.newcomers().stream()
-                .filter(node -> lab.nodes().stream().anyMatch(own -> own.id().equals(node.id())))
-                .map(Plan.PlannedNode::address);
-        Stream.concat(servers, plan.joiningSentinels().stream())
-                .filter(node -> !members.contains(node.hostAndPort()))
-                .forEach(idle -> {
-                    lab.removeNode(idle);
-                    undoStack.clear();
-                    undoable.set(false);
-                });
+        for (NodeAddress idle : UnjoinedNodes.of(plan, lab, moment.snapshot().get())) {
+            lab.removeNode(idle);
+            undoStack.clear();
+            undoable.set(false);
+        }
     }
 
     /** Takes the latest change of what is staged back. */
@@ -327,9 +317,18 @@ public final class StagedPlanViewModel {
         staged.set(Optional.empty());
     }
 
-    private void reset() {
+    /** Puts the staged plan aside, and shows the one that the user has left in the other deployment. */
+    private void switchDeployment(Optional<Deployment> before, Optional<Deployment> after) {
+        before.ifPresent(left ->
+                staged.get().ifPresent(plan -> parked.put(left, new ParkedPlan(plan, survey, lastPlanner))));
         stopSurvey();
         begun();
+        after.map(parked::remove).ifPresent(left -> {
+            survey = left.survey();
+            isSurveyOutdated = true;
+            lastPlanner = left.planner();
+            show(Optional.of(left.plan()));
+        });
     }
 
     private void change(UnaryOperator<PlanDraft> change) {

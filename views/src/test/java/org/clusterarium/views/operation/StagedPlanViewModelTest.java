@@ -57,6 +57,18 @@ class StagedPlanViewModelTest {
     }
 
     @Test
+    void aPlanWaitsInItsDeploymentWhileAnotherOneIsShown() {
+        staged.stageSlots(SOME, HOST02_6381);
+        Plan left = plan().plan();
+
+        moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.START).offering(port)));
+        assertThat(staged.staged().get()).isEmpty();
+
+        moment.deployment().set(Optional.of(sample));
+        assertThat(plan().plan()).isEqualTo(left);
+    }
+
+    @Test
     void aDragSurveysTheClusterOnceAndStagesTheMoveWithItsKeysAndBytes() {
         staged.stageSlots(SOME, HOST02_6381);
 
