@@ -176,8 +176,8 @@ public final class KeySpaceView extends StackPane {
                 yield words.largestPrefix(report);
             }
         };
-        page.setHeadline(
-                answer, shown == Part.KEYS ? texts.get("largest.detail", words.detail(keys)) : words.detail(keys));
+        String detail = viewModel.isOfLab() ? texts.get("lab.detail", words.detail(keys)) : words.detail(keys);
+        page.setHeadline(answer, shown == Part.KEYS ? texts.get("largest.detail", detail) : detail);
         page.note(words.gaps(keys));
     }
 

@@ -9,6 +9,7 @@ import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.KeyReport;
 import org.clusterarium.model.keyspace.KeySource;
 import org.clusterarium.model.keyspace.ReadingProgress;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,12 @@ public final class KeySpaceViewModel {
 
     public ReadOnlyObjectProperty<State> state() {
         return state.getReadOnlyProperty();
+    }
+
+    /** Whether the keys come from Java nodes. Their sizes are still estimated for a real server. */
+    boolean isOfLab() {
+        return !state.get().isOfFiles()
+                && moment.deployment().get().flatMap(Deployment::lab).isPresent();
     }
 
     /** Starts reading the keys; the previous result stays until the new one arrives. */
