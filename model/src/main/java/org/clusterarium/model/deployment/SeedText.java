@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.UnreadableSeedException.Mistake;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 
@@ -59,11 +60,10 @@ public final class SeedText {
         }
     }
 
-    /** @throws IllegalArgumentException naming what cannot be read, never a password */
+    /** @throws UnreadableSeedException naming what cannot be read, never a password */
     public static Parsed parse(String text) {
         if (SPLIT_LOGIN.matcher(text).find()) {
-            throw new IllegalArgumentException(
-                    "In a URI, write a space, comma or semicolon of the password as %20, %2C or %3B");
+            throw new UnreadableSeedException(Mistake.SEPARATOR, "");
         }
         SeedText parser = new SeedText();
         for (String word : text.strip().split("[\\s,;]+")) {
@@ -107,9 +107,7 @@ public final class SeedText {
         String name = word.substring(0, scheme).toLowerCase(Locale.ROOT);
         boolean tls = ENCRYPTED.contains(name);
         if (!tls && !PLAIN.contains(name)) {
-            throw new IllegalArgumentException(
-                    "Addresses begin with redis://, rediss://, valkey:// or valkeys://, not with "
-                            + word.substring(0, scheme) + "://");
+            throw new UnreadableSeedException(Mistake.SCHEME, word.substring(0, scheme) + "://");
         }
         encrypted |= tls;
         String rest = word.substring(scheme + "://".length());
@@ -144,11 +142,11 @@ public final class SeedText {
             host = host.substring(1, host.length() - 1);
         }
         if (host.isEmpty() || !NodeAddress.isHost(host)) {
-            throw new IllegalArgumentException("Not an address (host:port): " + withoutSecrets(text));
+            throw new UnreadableSeedException(Mistake.HOST, withoutSecrets(text));
         }
         // Java would take the number for an IPv4 address, and a stranger there would get the password
         if (!hasPort && host.matches("[0-9]+")) {
-            throw new IllegalArgumentException("A number alone is not an address. Write host:port, with a colon");
+            throw new UnreadableSeedException(Mistake.NUMBER, "");
         }
         int port = hasPort ? port(text, text.substring(colon + 1)) : DEFAULT_PORT;
         return new NodeAddress(host, port, 0);
@@ -168,8 +166,7 @@ public final class SeedText {
         } catch (NumberFormatException notANumber) {
             // reported below, like a number out of range
         }
-        throw new IllegalArgumentException(
-                "The port must be a number from 1 to " + LARGEST_PORT + ": " + withoutSecrets(whole));
+        throw new UnreadableSeedException(Mistake.PORT, withoutSecrets(whole));
     }
 
     /** Hides what may be a password: the text before an "@", and the value of an option. */

@@ -63,6 +63,12 @@ final class SimulatingViewModel {
                             ofDurations,
                             windowThread));
         });
+        if (whatIf.isEmpty()) {
+            made.losses()
+                    .outlook()
+                    .map(Optional::isPresent)
+                    .subscribe(any -> made.durations().noteChoice());
+        }
         whatIf = Optional.of(made);
         return made;
     }

@@ -59,7 +59,7 @@ final class ForecastView extends VBox {
         outdated.setText(texts.get("outdated"));
         subscriptions.add(viewModel.isOutdated().subscribe(is -> Parts.show(outdated, is)));
         fillProgress();
-        getChildren().setAll(palette, title, buttons(), timeoutRow(), cut(), progressRow, problem, answer, answers);
+        getChildren().setAll(palette, title, problem, buttons(), timeoutRow(), cut(), progressRow, answer, answers);
         subscriptions.add(viewModel.isOffered().subscribe(offered -> Parts.show(this, offered)));
         subscriptions.add(viewModel.progress().subscribe(this::showProgress));
         subscriptions.add(viewModel.problem().subscribe(text -> Parts.showText(problem, text)));

@@ -244,8 +244,18 @@ public final class ForecastViewModel {
     /** Starts the forecast for the selected failure. */
     public void ask() {
         cancel();
+        if (lost.get().isEmpty()) {
+            failureReason = Optional.empty();
+            problem.set(texts.get("nothingChosen"));
+            return;
+        }
         question().ifPresent(asked -> enqueue(asked, RUNS));
         runNextQuestion();
+    }
+
+    /** Call this when the user has chosen other hosts or nodes. It removes the request to choose some. */
+    public void noteChoice() {
+        setFailure(failureReason);
     }
 
     /**

@@ -3,6 +3,7 @@ package org.clusterarium.views.wizard;
 import java.util.List;
 import java.util.Locale;
 import org.clusterarium.model.deployment.SeedText;
+import org.clusterarium.model.deployment.UnreadableSeedException;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.Messages;
 
@@ -12,6 +13,11 @@ public final class AddressInputParser {
 
     public AddressInputParser(Locale language) {
         texts = Messages.of(AddressInputParser.class, "Wizard", language);
+    }
+
+    /** Says in this parser's language why an address cannot be read. */
+    public String explain(UnreadableSeedException unreadable) {
+        return texts.get("address.mistake." + unreadable.mistake(), unreadable.quote());
     }
 
     /** @throws IllegalArgumentException with a message for the user, unless the text is exactly one {@code host:port} */
@@ -28,9 +34,8 @@ public final class AddressInputParser {
         List<NodeAddress> seeds;
         try {
             seeds = SeedText.parse(text).seeds();
-        } catch (IllegalArgumentException unreadable) {
-            throw new IllegalArgumentException(
-                    texts.get("address.unreadable", String.valueOf(unreadable.getMessage())), unreadable);
+        } catch (UnreadableSeedException unreadable) {
+            throw new IllegalArgumentException(texts.get("address.unreadable", explain(unreadable)), unreadable);
         }
         if (seeds.isEmpty()) {
             throw new IllegalArgumentException(texts.get("address.none"));

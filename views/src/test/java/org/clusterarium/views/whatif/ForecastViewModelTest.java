@@ -117,6 +117,17 @@ class ForecastViewModelTest {
     }
 
     @Test
+    void aQuestionWithoutALostHostAsksForOneUntilItIsChosen() {
+        lost.clear();
+        forecast.ask();
+        assertThat(forecast.problem().get()).isEqualTo("First choose a host or a node above.");
+        assertThat(forecast.progress().get()).isEmpty();
+
+        forecast.noteChoice();
+        assertThat(forecast.problem().get()).isEmpty();
+    }
+
+    @Test
     void aNodeOfALabOnOneAddressKeepsItsNameAlthoughItsCopyHasAnotherAddress() {
         forecast.ask();
         WhatIfQuestion asked = port.asked.getFirst();

@@ -28,9 +28,11 @@ import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.deployment.UnreadableSeedException;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.LatestRequest;
+import org.clusterarium.views.wizard.AddressInputParser;
 import org.clusterarium.views.words.Messages;
 
 /** The model of the connection dialog: the form's values, the result of the connection test, and whether it is open. Use on the window's thread. */
@@ -197,6 +199,9 @@ public final class ConnectViewModel {
         ConnectionSettings settings;
         try {
             settings = settings();
+        } catch (UnreadableSeedException e) {
+            lines.set(List.of(new Line(false, new AddressInputParser(texts.locale()).explain(e))));
+            return;
         } catch (IllegalArgumentException e) {
             lines.set(List.of(new Line(false, String.valueOf(e.getMessage()))));
             return;

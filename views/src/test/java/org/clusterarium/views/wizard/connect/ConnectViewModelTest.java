@@ -33,6 +33,17 @@ class ConnectViewModelTest {
     private final ConnectViewModel dialog = new ConnectViewModel(desk, Runnable::run, Locale.ENGLISH);
 
     @Test
+    void aWrongAddressIsExplainedInTheLanguageOfTheWindow() {
+        ConnectViewModel chinese = new ConnectViewModel(desk, Runnable::run, Locale.SIMPLIFIED_CHINESE);
+        chinese.openNew();
+        chinese.seeds().set("localhost:99999");
+
+        chinese.connect();
+
+        assertThat(chinese.lines().get().getFirst().text()).isEqualTo("端口必须是 1 到 65535 之间的数字：localhost:99999");
+    }
+
+    @Test
     void aLateKeychainNeitherFillsAnotherFormNorConnectsAfterCancel() {
         desk.keychain = new CompletableFuture<>();
         dialog.openSaved(ConnectionSettings.to("shop", List.of(SEED)));
