@@ -2,12 +2,12 @@ package org.clusterarium.model.plan;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Saves the data of every shard and the description of the nodes, as {@code redis-cli --cluster backup} does. */
@@ -38,17 +38,18 @@ public final class BackupPlanner {
         return (hasSlots ? plan.add(new PlanStep.SaveTopology()) : plan).build();
     }
 
-    /** The number of keys that a backup would have now, in all databases. Empty if a master does not tell its count. */
-    public static OptionalLong keys(ClusterPicture picture) {
-        List<ServerState> masters = owners(picture).stream()
-                .map(master -> picture.factsOf(master.id()))
+    /** The servers that get no file from this plan. One of them may have been the master at an earlier backup. */
+    public static List<NodeId> unsavedServers(Plan plan, ClusterTopology topology) {
+        return topology.nodes().stream()
+                .map(ClusterNode::id)
+                .filter(server -> plan.steps().stream()
+                        .noneMatch(step -> step instanceof PlanStep.SaveData saved
+                                && saved.master().equals(server)))
                 .toList();
-        return masters.stream().allMatch(ServerState::hasKeyCount)
-                ? OptionalLong.of(masters.stream().mapToLong(ServerState::keys).sum())
-                : OptionalLong.empty();
     }
 
-    private static List<ClusterNode> owners(ClusterPicture picture) {
+    /** The masters whose data a backup saves. */
+    public static List<ClusterNode> owners(ClusterPicture picture) {
         return picture.usableMasters().stream()
                 .filter(picture.topology()::isServing)
                 .toList();

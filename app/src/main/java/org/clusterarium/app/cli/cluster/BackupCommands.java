@@ -6,11 +6,13 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.backup.BackupFiles;
+import org.clusterarium.app.engine.operation.backup.BackupLoss;
 import org.clusterarium.app.engine.operation.backup.BackupScan;
 import org.clusterarium.app.engine.operation.backup.NodeReaders;
 import org.clusterarium.app.engine.session.ConnectionRequest;
@@ -24,6 +26,7 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RestorePlanner;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.SlotSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -63,26 +66,19 @@ public final class BackupCommands {
                 return cluster.with(plan);
             }
             String note = "This replaces the earlier backup in " + words.getLast();
-            long earlierKeys = earlierKeys();
-            long keys = BackupPlanner.keys(cluster.picture()).orElse(earlierKeys);
-            if (2 * keys < earlierKeys) {
-                note += ". That backup has " + Counted.of(earlierKeys, "key") + ", but the servers have only "
-                        + Counted.of(keys, "key");
-                if (lacksConsentToLoss()) {
-                    throw new IllegalStateException(
-                            note + ". Nothing was changed. Name another folder, or add --lose-writes.");
-                }
+            Optional<BackupLoss> loss = BackupLoss.find(Path.of(words.getLast()), cluster.picture());
+            note += loss.map(Backup::sentence).orElse("");
+            if (loss.isPresent() && lacksConsentToLoss()) {
+                throw new IllegalStateException(
+                        note + ". Nothing was changed. Name another folder, or add --lose-writes.");
             }
             return cluster.with(plan, List.of(note));
         }
 
-        /** The keys that a restore of the earlier backup would bring back; 0 if it cannot be restored. */
-        private long earlierKeys() throws IOException {
-            try {
-                return BackupScan.of(Path.of(words.getLast())).content().keys();
-            } catch (RefusedException unusable) {
-                return 0;
-            }
+        private static String sentence(BackupLoss loss) {
+            return ". That backup has " + Counted.of(loss.earlierKeys(), "key")
+                    + (loss.slots().equals(SlotSet.ALL) ? "" : " in slots " + loss.slots())
+                    + ", but the servers have only " + Counted.of(loss.keys(), "key");
         }
 
         /** A backup changes no server, so only the loss of an earlier one needs a confirmation. */

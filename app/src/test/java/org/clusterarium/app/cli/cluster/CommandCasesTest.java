@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -145,6 +146,52 @@ class CommandCasesTest {
                     .as(commands.said())
                     .isZero();
             assertThat(BackupScan.of(saved).content().keys()).isOne();
+        }
+    }
+
+    @Test
+    void aBackupAfterAFailoverReplacesTheFileOfTheFormerMaster() throws IOException {
+        String saved = folder.resolve("saved").toString();
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
+            String first = pair.server(0).address().hostAndPort();
+            pair.send(0, "SET", "a", "1");
+            assertThat(commands.execute("cluster", "backup", first, saved)).isZero();
+            assertThat(commands.execute(
+                            "cluster",
+                            "failover",
+                            first,
+                            pair.server(1).address().hostAndPort(),
+                            "--yes"))
+                    .as(commands.said())
+                    .isZero();
+            pair.send(1, "SET", "b", "2");
+
+            assertThat(commands.execute("cluster", "backup", first, saved, "--yes"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(BackupScan.of(Path.of(saved)).content().keys()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aBackupDoesNotReplaceTheLastCopyOfOneShardUnasked() {
+        String saved = folder.resolve("saved").toString();
+        try (TestDeployment own = TestDeployment.cluster(2, 0)) {
+            String node = own.server(0).address().hostAndPort();
+            for (int i = 0; i < 100; i++) {
+                own.send(0, "SET", "{b}" + i, "1");
+                own.send(1, "MSET", "{a}" + i, "1", "{a}more" + i, "1");
+            }
+            assertThat(commands.execute("cluster", "backup", node, saved))
+                    .as(commands.said())
+                    .isZero();
+            own.send(0, "FLUSHALL");
+
+            assertThat(commands.execute("cluster", "backup", node, saved, "--yes"))
+                    .isOne();
+
+            assertThat(commands.said()).contains("has 100 keys in slots [0-8191], but the servers have only 0 keys");
         }
     }
 

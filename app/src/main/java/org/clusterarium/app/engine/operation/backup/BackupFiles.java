@@ -16,6 +16,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -109,6 +110,22 @@ public final class BackupFiles {
 
     private List<Path> staged() throws IOException {
         return files("redis-node-*.rdb" + STAGED);
+    }
+
+    /** The data files of these servers or shards, by the ids of their masters at the time of the backup. */
+    List<Path> filesOf(Collection<NodeId> masters) throws IOException {
+        List<Path> found = new ArrayList<>();
+        for (NodeId master : masters) {
+            found.addAll(files("redis-node-*-" + master.value() + ".rdb"));
+        }
+        return found;
+    }
+
+    /** Completes a backup outside a cluster: deletes the files of its former masters. A restore could not tell which file is the newest. */
+    public void deleteFilesOf(Collection<NodeId> formerMasters) throws IOException {
+        for (Path stale : filesOf(formerMasters)) {
+            BusyFiles.delete(stale);
+        }
     }
 
     /** Whether the folder has data files of a backup, even of an unfinished one. */

@@ -12,6 +12,7 @@ import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.BackupPlanner;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -61,7 +62,12 @@ final class BackupStep {
                 if (context.plan().steps().getFirst().equals(step)) {
                     files.discardStaged();
                 }
-                return List.of(files.save(context.servers().data(), read, master, step.master()));
+                Verification result = files.save(context.servers().data(), read, master, step.master());
+                // only the plan of a cluster ends with another step, which tidies the folder itself
+                if (context.plan().steps().getLast().equals(step)) {
+                    files.deleteFilesOf(BackupPlanner.unsavedServers(context.plan(), context.before()));
+                }
+                return List.of(result);
             });
         }
 
