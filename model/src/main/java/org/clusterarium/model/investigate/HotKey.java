@@ -92,7 +92,8 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
             for (Map.Entry<String, Integer> request : requests.entrySet()) {
                 ClientConnection client = known.getOrDefault(
                         request.getKey(), new ClientConnection(node, Map.of("addr", request.getKey()), 0));
-                if (!client.isServer()) {
+                // a Java node gives the commands of its master no address
+                if (!client.isServer() && !request.getKey().isEmpty()) {
                     callers.add(client.withRate(request.getValue() / seconds));
                     count += request.getValue();
                 }

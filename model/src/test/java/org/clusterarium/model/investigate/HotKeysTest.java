@@ -81,6 +81,16 @@ class HotKeysTest {
     }
 
     @Test
+    void whatAJavaReplicaGetsFromItsMasterDoesNotCount() {
+        RequestSample sample = new RequestSample(PLACES, 100);
+        byte[] shown = "+OK\r\n+1797948272.000000 [0 ] \"HGETALL\" \"cart\"\r\n".getBytes(StandardCharsets.UTF_8);
+        sample.feed(shown, shown.length);
+
+        assertThat(sample.keys()).containsOnlyKeys("cart");
+        assertThat(HotKey.of(NODE, sample, Duration.ofSeconds(1), List.of())).isEmpty();
+    }
+
+    @Test
     void serversMeasureTheirKeys() {
         NodeReply reply = Captured.of("investigation-redis-8.6").in("hot", "HOTKEYS GET");
 
