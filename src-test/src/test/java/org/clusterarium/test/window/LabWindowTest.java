@@ -32,6 +32,8 @@ import org.clusterarium.views.topology.TopologyView;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A user before the real window on a real lab. */
 class LabWindowTest {
@@ -337,13 +339,21 @@ class LabWindowTest {
         return count;
     }
 
-    @Test
-    void spaceAfterAClickPausesInsteadOfPressingTheButtonAgain() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void spaceAfterAClickPausesInsteadOfPressingTheButtonAgain(boolean hasSearchedMeanwhile) {
         lab.click("picture-kill-host02");
         Await.until(
                 "host02 is shown as killed",
                 10,
                 () -> lab.shown().hosts().get(1).state() == ProcessState.KILLED);
+        if (hasSearchedMeanwhile) {
+            Node clicked = LabWindow.onFx(lab.node("palette-button").getScene()::getFocusOwner);
+            lab.key(KeyCode.F1);
+            Await.until("the search has the focus", 10, () -> !LabWindow.onFx(clicked::isFocused));
+            lab.key(KeyCode.ESCAPE);
+            Await.until("the button has it again", 10, () -> LabWindow.onFx(clicked::isFocused));
+        }
 
         lab.key(KeyCode.SPACE);
 

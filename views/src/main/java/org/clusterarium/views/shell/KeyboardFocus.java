@@ -140,6 +140,7 @@ final class KeyboardFocus {
 
     private void onKey(KeyEvent event) {
         root.pseudoClassStateChanged(KEYBOARD, true);
+        isPlacedByMouse &= event.getCode() != KeyCode.TAB || hasDialog.getAsBoolean();
         // move Tab into a container that has the focus; JavaFX would skip its children
         if (event.getCode() == KeyCode.TAB
                 && !event.isShiftDown()
@@ -161,8 +162,10 @@ final class KeyboardFocus {
 
     /** Corrects the focus after it has moved. For example, arrow keys must not move it out of a dialog, because Escape and Enter would stop working. */
     private void onFocusChanged(@Nullable Node before, @Nullable Node after) {
-        isPlacedByMouse &= !isKeyboardUsed();
         boolean isOnPage = TabStops.isWithin(page, after);
+        // a dialog or the search only borrows the focus: a clicked button that gets it back was not chosen for keys
+        boolean isGivenBack = ownerBeforeDialog.equals(Optional.ofNullable(after)) && !TabStops.isWithin(page, before);
+        isPlacedByMouse &= !isKeyboardUsed() || !isOnPage || isGivenBack;
         Optional<Node> justRemoved = removedFocusOwner.filter(any -> before == null && after != null);
         removedFocusOwner = Optional.ofNullable(before).filter(node -> after == null && node.getScene() == null);
         if (justRemoved.isPresent() && !hasDialog.getAsBoolean() && !hadDialog) {
