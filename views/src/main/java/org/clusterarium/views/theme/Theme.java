@@ -3,6 +3,7 @@ package org.clusterarium.views.theme;
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
 import java.net.URL;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import javafx.application.Application;
@@ -59,14 +60,17 @@ public enum Theme {
     /** Applies this theme to a scene, replacing the previous one. Tooltips and menus inherit it from their owner's scene; dialogs have their own scene. */
     public void applyTo(Scene scene) {
         Typeface.load();
+        List<String> sheets = new ArrayList<>(scene.getStylesheets());
         for (Theme theme : values()) {
-            scene.getStylesheets().removeAll(theme.tokenSheets());
+            sheets.removeAll(theme.tokenSheets());
         }
+        sheets.addAll(0, tokenSheets());
+        if (!sheets.contains(sheet("base.css"))) {
+            sheets.add(tokens.size(), sheet("base.css"));
+        }
+        // one change, so that JavaFX never styles a control without the colours
+        scene.getStylesheets().setAll(sheets);
         scene.setUserAgentStylesheet(userAgentStylesheet);
-        scene.getStylesheets().addAll(0, tokenSheets());
-        if (!scene.getStylesheets().contains(sheet("base.css"))) {
-            scene.getStylesheets().add(tokens.size(), sheet("base.css"));
-        }
     }
 
     /** Addresses of the style sheets with this theme's colours. */
