@@ -12,7 +12,11 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.BusMessageType;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TrafficCount;
@@ -95,11 +99,26 @@ public final class MetricsViewModel {
     }
 
     private static double sum(DeploymentSnapshot snapshot, ToDoubleFunction<NodeStatus> figure) {
+        if (hasUnreadMaster(snapshot)) {
+            return Point.UNKNOWN;
+        }
         return snapshot.nodes().values().stream()
                 .filter(NodeStatus::reachable)
                 .mapToDouble(figure)
                 .reduce(Double::sum)
                 .orElse(Point.UNKNOWN);
+    }
+
+    /** Whether a master may serve clients although it does not answer. A sum without it would show a drop that never happened. */
+    private static boolean hasUnreadMaster(DeploymentSnapshot poll) {
+        ClusterTopology topology = poll.topology();
+        boolean isReplaced = !topology.has(Capability.SLOTS)
+                && topology.masters().stream().anyMatch(master -> poll.answers(master.id()));
+        return !isReplaced
+                && topology.masters().stream()
+                        .filter(master -> topology.isServing(master) && !master.has(NodeFlag.FAIL))
+                        .anyMatch(master ->
+                                !poll.answers(master.id()) && poll.process(master.id()) == ProcessState.UNKNOWN);
     }
 
     private static double largestLag(DeploymentSnapshot snapshot) {

@@ -95,6 +95,31 @@ class MetricsViewModelTest {
     }
 
     @Test
+    void theRateIsUnknownWhileOnlyReplicasAnswer() {
+        SampleDeployment sample = new SampleDeployment(SampleDeployment.END + 2);
+        DeploymentSnapshot last = sample.timeline().snapshotAt(SampleDeployment.END);
+        Map<NodeId, NodeStatus> nodes = new HashMap<>(last.nodes());
+        last.topology()
+                .masters()
+                .forEach(master ->
+                        nodes.computeIfPresent(master.id(), (id, status) -> status.silent(ProcessState.UNKNOWN)));
+        ((RecordedTimeline) sample.timeline())
+                .append(new DeploymentSnapshot(
+                        SampleDeployment.END + 1,
+                        last.topology(),
+                        List.of(),
+                        nodes,
+                        last.health(),
+                        ProbeReport.NONE,
+                        Map.of()));
+        moment.deployment().set(Optional.of(sample));
+
+        metrics.pulse(FRAME);
+
+        assertThat(metrics.data().get().opsPerSecond().getLast().isKnown()).isFalse();
+    }
+
+    @Test
     void aSecondWithoutAMessageIsAZeroAndNotAGap() {
         moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.END)));
 
