@@ -146,9 +146,9 @@ final class RunningPane extends VBox {
         parts.keep(model.status().subscribe(now -> {
             boolean isUsed = now.from().equals(side.name());
             String used = now.address().equals(now.from()) ? "role.used" : "role.used.at";
-            role.setText(
-                    parts.texts.get(isUsed ? used : model.hasEnded() ? "role.behind" : "role.follows", now.address()));
-            role.setTone(isUsed ? Tone.OK : model.hasEnded() ? Tone.WARN : Tone.MUTED);
+            boolean isBehind = model.hasEnded() || now.phase() == MigrationStatus.Phase.CONNECTING;
+            role.setText(parts.texts.get(isUsed ? used : isBehind ? "role.behind" : "role.follows", now.address()));
+            role.setTone(isUsed ? Tone.OK : isBehind ? Tone.WARN : Tone.MUTED);
         }));
         VBox card = Parts.column("panel", paragraph(side.name(), "migration-figure"), paragraph(side.products()), role);
         return PageParts.share(named(id, card));
