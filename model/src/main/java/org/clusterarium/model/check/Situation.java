@@ -77,6 +77,9 @@ public sealed interface Situation {
     /** The servers have met each other, but none owns a slot yet. */
     record Met(int servers) implements Situation {}
 
+    /** These masters do not answer this program, but no other node suspects them. Their slots may be served. */
+    record Unread(List<NodeId> masters) implements Situation {}
+
     /** Every slot has a living master, but some still refuse commands. */
     record Refused(int slots) implements Situation {}
 

@@ -80,7 +80,7 @@ final class SituationReader {
         }
         int refused = HashSlot.COUNT - shown.health().coveredSlots().size();
         if (refused > 0) {
-            return new Situation.Refused(refused);
+            return whenSlotsUncovered(refused);
         }
         List<NodeId> refusing = List.copyOf(shown.refusals().keySet());
         if (!refusing.isEmpty()) {
@@ -95,6 +95,19 @@ final class SituationReader {
                 .findFirst()
                 .<Situation>map(Situation.Misdirected::new)
                 .orElseGet(this::whenAllSlotsServed);
+    }
+
+    /** The slots of a master that is silent only to this program may still be served. */
+    private Situation whenSlotsUncovered(int slots) {
+        List<ClusterNode> unread = topology.owners().stream()
+                .filter(owner -> !shown.answers(owner.id()) && !owner.has(NodeFlag.PFAIL) && !owner.has(NodeFlag.FAIL))
+                .toList();
+        boolean isUnproven = shown.health().ok()
+                && shown.refusals().isEmpty()
+                && unread.stream().mapToInt(owner -> owner.slots().size()).sum() == slots;
+        return isUnproven
+                ? new Situation.Unread(unread.stream().map(ClusterNode::id).toList())
+                : new Situation.Refused(slots);
     }
 
     private Situation split(RivalOwners rivals) {

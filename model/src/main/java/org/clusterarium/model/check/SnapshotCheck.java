@@ -102,7 +102,8 @@ public final class SnapshotCheck {
 
     /** Outside a cluster: the servers, or else Sentinels, that have also lost a server that does not reply to us. Cluster nodes report this with flags. */
     private List<NodeId> witnesses(ClusterNode silent) {
-        if (topology.has(Capability.BUS)) {
+        // after a failover, the new master does not list the old one until the Sentinels have reconfigured it
+        if (topology.has(Capability.BUS) || silent.isReplica() && now.isReachedOnlyBySentinels(silent)) {
             return List.of();
         }
         List<NodeId> witnesses = new ArrayList<>();

@@ -49,6 +49,9 @@ public record DeploymentSnapshot(
     /** The longest regular pause between two polls is 3 s. */
     private static final long MAX_ANSWER_AGE_MICROS = 5_000_000;
 
+    /** A server that stops can have answered others for this long after its last answer to this program. */
+    private static final long POLL_GAP_MICROS = 3_000_000;
+
     public DeploymentSnapshot {
         hosts = List.copyOf(hosts);
         nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
@@ -144,6 +147,15 @@ public record DeploymentSnapshot(
                 && topology.node(node)
                         .filter(master -> topology.isServing(master) && !sentinels.haveReplaced(master))
                         .isPresent();
+    }
+
+    /** Whether a server is silent to this program, but has answered its Sentinels since, and none of them misses it. */
+    public boolean isReachedOnlyBySentinels(ClusterNode server) {
+        NodeStatus status = nodes.get(server.id());
+        return status != null
+                && !status.reachable()
+                && !status.process().isHalted()
+                && sentinels.stillReach(server.address(), status.asOfMicros() + POLL_GAP_MICROS);
     }
 
     /** Whether CLIENT PAUSE is known to hold back the writes of the node. */
@@ -266,6 +278,12 @@ public record DeploymentSnapshot(
     /** A node as it describes itself; as the merged topology does if its own view is unknown. */
     public Optional<ClusterNode> ownRecord(NodeId node) {
         return views.getOrDefault(node, topology).node(node);
+    }
+
+    /** Whether a replica answers that its link to its master is up. It says so for a minute after that master has begun to hang. */
+    public boolean hasLink(NodeId replica) {
+        NodeStatus status = nodes.get(replica);
+        return status != null && status.reachable() && status.masterLinkUp();
     }
 
     /** Whether a server answers that it replicates this master, and that its link is down. False for one that was promoted or given another master. */

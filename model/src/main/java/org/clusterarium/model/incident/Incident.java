@@ -302,6 +302,15 @@ public record Incident(
                 .findFirst();
     }
 
+    /** Whether more than its silence shows that a master failed at that time: the incident is an outage, and no refusal of writes begins only later. */
+    public boolean provesFailure(IncidentFact.MasterFailed failed) {
+        List<IncidentFact> refused = facts.stream()
+                .filter(IncidentFact.WritesRefused.class::isInstance)
+                .toList();
+        return worst == HealthState.OUTAGE
+                && (refused.isEmpty() || refused.stream().anyMatch(fact -> fact.timeMicros() <= failed.timeMicros()));
+    }
+
     /** Whether a fact shows that more has happened in a period than the silence of one master. */
     private static boolean hidesSilence(IncidentFact fact, long fromMicros, long toMicros) {
         boolean overlaps = fact.timeMicros() <= toMicros && fact.timeMicros() + closedMicros(fact) >= fromMicros;

@@ -78,7 +78,12 @@ final class NodeSymptoms {
     private final Set<NodeId> stillWriting = new HashSet<>();
 
     /** The two symptoms of a lost master. */
-    private record Failure(Symptom silence, Symptom refusal) {}
+    private record Failure(Symptom silence, Symptom refusal) {
+        /** Whether the master has shown signs of life to others after it fell silent to this program. */
+        boolean wasSeenAlive() {
+            return refusal.sinceMicros() > silence.sinceMicros();
+        }
+    }
 
     private record Takeover(IncidentFact.TookOver fact, Failure failure) {}
 
@@ -137,6 +142,11 @@ final class NodeSymptoms {
         stillWriting.removeIf(
                 master -> lost.containsKey(master) && !now.snapshot().acceptsWrites(master));
         lostBeforeGap.clear();
+        unserved.forEach((master, refusal) -> {
+            if (now.showsLifeOf(master.id(), before)) {
+                refusal.postpone(now.timeMicros());
+            }
+        });
         detectTakeovers(before, now, changeMicros);
         confirmDoubtedTakeovers(before, now);
         now.snapshot().restartedSince(before.snapshot()).forEach(master -> reportRestart(master, before, changeMicros));
@@ -244,7 +254,7 @@ final class NodeSymptoms {
         Symptom silence = begin(new Symptom(
                         since,
                         wasServing ? HealthState.UNKNOWN : HealthState.HEALTHY,
-                        until -> until.isEmpty() || removed.contains(id)
+                        (_, until) -> until.isEmpty() || removed.contains(id)
                                 ? Stream.of(failure)
                                 : Stream.of(failure, new IncidentFact.Returned(until.getAsLong(), id))))
                 .provenBy(finding -> blames(finding, node, since));
@@ -258,9 +268,9 @@ final class NodeSymptoms {
             Symptom refusal = new Symptom(
                     since,
                     HealthState.OUTAGE,
-                    until -> !isSilent && stillWriting.contains(id)
+                    (from, until) -> !isSilent && stillWriting.contains(id)
                             ? Stream.empty()
-                            : Stream.of(new IncidentFact.WritesRefused(since, slots, until)));
+                            : Stream.of(new IncidentFact.WritesRefused(from, slots, until)));
             watchFailure(
                     node,
                     before,
@@ -334,8 +344,11 @@ final class NodeSymptoms {
             if (hasStayedAway(takeover, before, now)) {
                 takeover.failure().silence().confirm();
                 doubted.remove(fact.master());
-                takeover.failure().refusal().confirm();
-                begin(Symptom.ofEvent(HealthState.OUTAGE, fact));
+                boolean mayBePlanned = takeover.failure().wasSeenAlive();
+                if (!mayBePlanned) {
+                    takeover.failure().refusal().confirm();
+                }
+                begin(Symptom.ofEvent(mayBePlanned ? HealthState.HEALTHY : HealthState.OUTAGE, fact));
             }
         }
     }

@@ -124,6 +124,29 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
         return isSilent(node) || isReportedDown(node);
     }
 
+    /** Whether a master that has been silent for seconds still works: its replicas have got new data since an earlier poll, or its Sentinels reach it. */
+    boolean showsLifeOf(NodeId master, PollResult before) {
+        NodeStatus last = snapshot.nodes().get(master);
+        if (last == null || last.reachable() || before.timeMicros - last.asOfMicros() <= HANGING_MICROS) {
+            return false;
+        }
+        return topology()
+                        .node(master)
+                        .filter(snapshot::isReachedOnlyBySentinels)
+                        .isPresent()
+                || topology().replicasOf(master).stream().anyMatch(replica -> hasGotData(replica.id(), before));
+    }
+
+    private boolean hasGotData(NodeId replica, PollResult before) {
+        NodeStatus was = before.snapshot.nodes().get(replica);
+        NodeStatus is = snapshot.nodes().get(replica);
+        return was != null
+                && is != null
+                && was.masterLinkUp()
+                && is.masterLinkUp()
+                && is.replicationOffset() > was.replicationOffset();
+    }
+
     /** When a silent node stopped, as far as polls can tell. */
     long stoppedMicros(NodeId node) {
         NodeStatus status = snapshot.nodes().get(node);

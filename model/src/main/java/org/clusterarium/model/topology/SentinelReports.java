@@ -278,6 +278,22 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 stoppedByPeersMicros(silent).orElse(wasWatched ? noticedMicros - QUESTION_MICROS : 0));
     }
 
+    /** Whether all answering Sentinels that know a server have had its reply after a moment, and miss none. False if none knows it. */
+    public boolean stillReach(NodeAddress server, long sinceMicros) {
+        List<Boolean> links = all.stream()
+                .filter(SentinelReport::answers)
+                .flatMap(one -> one.masters().stream()
+                        .flatMap(master -> Stream.concat(
+                                Stream.of(master.instance()),
+                                master.replicas().stream().map(ReplicaReport::instance)))
+                        .filter(seen -> seen.address().hostAndPort().equals(server.hostAndPort()))
+                        .map(seen -> seen.isUsable()
+                                && !seen.isOverdue()
+                                && one.asOfMicros() - seen.okMillis() * 1_000 > sinceMicros))
+                .toList();
+        return !links.isEmpty() && !links.contains(false);
+    }
+
     /** Whether both say the same about roles and failures. Times and offsets may differ. */
     public boolean isAlike(SentinelReports other) {
         return outline().equals(other.outline());

@@ -29,6 +29,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.Host;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -162,6 +163,52 @@ class SnapshotCheckTest {
                 .contains(new MembershipFinding.NotAsked(M1))
                 .noneMatch(ServiceFinding.NoMaster.class::isInstance);
         assertThat(state(findings)).isEqualTo(HealthState.UNKNOWN);
+    }
+
+    @Test
+    void theSlotsOfAMasterThatOnlyThisProgramCannotReachAreNotCalledRefused() {
+        RecordedTimeline timeline = new RecordedTimeline();
+        DeploymentSnapshot cut = snapshot(Sample.healthy(), Set.of(M1), ProcessState.UNKNOWN);
+        Map<NodeId, NodeStatus> linked = new LinkedHashMap<>(cut.nodes());
+        linked.put(R1, status(R1, ProcessState.UNKNOWN, true, true));
+        timeline.append(cut.withNodes(linked));
+
+        assertThat(Situation.at(timeline, 1)).contains(new Situation.Unread(List.of(M1)));
+    }
+
+    @Test
+    void aReplicaThatSentinelsStillReachIsNotDownAlthoughItsMasterDoesNotListIt() {
+        NodeAddress master = Sentinels.server(1);
+        NodeId replica = AddressId.of(Sentinels.server(2));
+        ClusterTopology pair = new ClusterTopology(
+                Shape.REPLICATION,
+                List.of(
+                        ClusterNode.of(AddressId.of(master), master, NodeFlag.MASTER, Optional.empty(), SlotSet.EMPTY),
+                        ClusterNode.of(
+                                replica,
+                                Sentinels.server(2),
+                                NodeFlag.REPLICA,
+                                Optional.of(AddressId.of(master)),
+                                SlotSet.EMPTY)));
+        SentinelReports later = new SentinelReports(new Sentinels(3)
+                .reports().all().stream()
+                        .map(one -> new SentinelReports.SentinelReport(
+                                one.address(),
+                                one.id(),
+                                one.runId(),
+                                true,
+                                20_000_000,
+                                false,
+                                one.version(),
+                                one.masters()))
+                        .toList());
+        DeploymentSnapshot cut = snapshot(pair, Set.of(replica), ProcessState.UNKNOWN);
+
+        assertThat(check(cut.with(new Sentinels(3).reports())))
+                .hasAtLeastOneElementOfType(MembershipFinding.NodeFailed.class);
+        assertThat(check(cut.with(later)))
+                .contains(new MembershipFinding.NotAsked(replica))
+                .noneMatch(MembershipFinding.NodeFailed.class::isInstance);
     }
 
     @Test

@@ -1317,6 +1317,49 @@ class IncidentTrackerTest {
                 .containsExactly(new IncidentFact.SentinelSilent(asked, answered.key(), OptionalLong.empty()));
     }
 
+    /** Polls while the replicas go on getting data. */
+    private void pollUnderLoad(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            offset += 100;
+            poll(1);
+        }
+    }
+
+    @Test
+    void writesAreNotRefusedWhileTheReplicaOfASilentMasterGetsData() {
+        pollUnderLoad(30);
+        dead = Set.of(M2);
+        pollUnderLoad(20);
+        long crashed = now;
+        unlinked = Set.of(R2);
+        poll(5);
+        flag(M2);
+        poll(1);
+        topology = Sample.failedOver();
+        long promoted = poll(10);
+
+        assertThat(only().facts()).contains(new IncidentFact.WritesRefused(crashed, 5_462, OptionalLong.of(promoted)));
+        assertThat(only().facts())
+                .filteredOn(IncidentFact.MasterFailed.class::isInstance)
+                .singleElement()
+                .matches(silent -> !only().provesFailure((IncidentFact.MasterFailed) silent));
+    }
+
+    @Test
+    void aPlannedFailoverOfAMasterThatOnlyThisProgramHasLostIsNoOutage() {
+        ClusterNode master = server(1, Optional.empty());
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
+        pollUnderLoad(30);
+        dead = Set.of(master.id());
+        pollUnderLoad(20);
+        topology = topology.with(List.of(master, server(2, Optional.empty())));
+        pollUnderLoad(20);
+
+        assertThat(only().facts()).hasAtLeastOneElementOfType(IncidentFact.TookOver.class);
+        assertThat(only().outages()).isEmpty();
+        assertThat(only().worst()).isNotEqualTo(HealthState.OUTAGE);
+    }
+
     @Test
     void aTakeoverIsDatedAfterTheLastAnswerOfTheReplicaAlthoughItsNextOneIsLate() {
         ClusterNode master = server(1, Optional.empty());

@@ -122,6 +122,7 @@ public final class MomentWriter {
             case Situation.Unassigned it ->
                 say(it.slots().size() == HashSlot.COUNT ? "unassigned.all" : "unassigned", slots(it.slots()));
             case Situation.Met it -> say("met", quantities.count(it.servers()));
+            case Situation.Unread it -> say("unread", list(it.masters(), names));
             case Situation.Refused it -> say("refused", quantities.count(it.slots()), it.slots());
             case Situation.Misdirected(var move) ->
                 say("misdirected", names.of(move.source()), names.of(move.target()), slots(move.slots()));

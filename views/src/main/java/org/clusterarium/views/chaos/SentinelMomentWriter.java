@@ -181,6 +181,12 @@ final class SentinelMomentWriter {
         Optional<String> watched = reports.nameOf(master.address());
         if (shown.refusesLogin(master.id())) {
             return new MomentSentence(messages.get("moment.group.login", names.of(master.id())), "");
+        } else if (shown.isReachedOnlyBySentinels(master)) {
+            return new MomentSentence(silent, messages.get("moment.group.reached"));
+        } else if (watched.isEmpty()
+                && shown.topology().replicasOf(master.id()).stream().anyMatch(replica -> shown.hasLink(replica.id()))
+                && !shown.process(master.id()).isHalted()) {
+            return new MomentSentence(silent, messages.get("moment.group.linked"));
         } else if (watched.isEmpty()
                 && (!reports.answering().isEmpty()
                         || !answering(shown, true, names).isEmpty())) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.history.MemoryForecast;
 import org.clusterarium.model.history.Metric;
@@ -168,7 +169,7 @@ public final class HistoryWords {
             return text(incident.endMicros().isEmpty() ? "headline.refusing" : "headline.stopped", when);
         }
         if (incident.facts().stream().anyMatch(IncidentFact.MasterFailed.class::isInstance)) {
-            return text("headline.master", when);
+            return text(incident.worst() == HealthState.OUTAGE ? "headline.master" : "headline.masterSilent", when);
         }
         return incident.facts().stream().anyMatch(IncidentFact.ReplicaFailed.class::isInstance)
                 ? text("headline.replica", when)

@@ -115,7 +115,13 @@ public final class SentinelMessages {
 
         boolean answers(NodeAddress server, NodeAddress sentinel) {
             NodeId id = AddressId.of(server);
-            return (now.answers(id) || !now.nodes().containsKey(id)) && isCutOff(server) == isCutOff(sentinel);
+            boolean isAlive = now.answers(id)
+                    || !now.nodes().containsKey(id)
+                    || now.topology()
+                            .node(id)
+                            .filter(now::isReachedOnlyBySentinels)
+                            .isPresent();
+            return isAlive && isCutOff(server) == isCutOff(sentinel);
         }
 
         private boolean isCutOff(NodeAddress address) {

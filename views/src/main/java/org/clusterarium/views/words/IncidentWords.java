@@ -357,9 +357,7 @@ public final class IncidentWords {
                         duration(incident.hangMicros(f).orElseThrow()),
                         time(f.timeMicros()));
             case IncidentFact.MasterFailed f ->
-                texts.get(
-                        incident.worst() == HealthState.OUTAGE ? "masterFailed" : "masterSilent",
-                        name.apply(f.master()));
+                texts.get(incident.provesFailure(f) ? "masterFailed" : "masterSilent", name.apply(f.master()));
             case IncidentFact.ReplicaFailed f -> texts.get("replicaFailed", name.apply(f.replica()));
             case IncidentFact.CutOff f -> texts.get("cutOff", name.apply(f.node()));
             case IncidentFact.TookOver f -> texts.get("tookOver", name.apply(f.replica()));
