@@ -38,13 +38,14 @@ public final class BackupPlanner {
         return (hasSlots ? plan.add(new PlanStep.SaveTopology()) : plan).build();
     }
 
-    /** The servers that get no file from this plan. One of them may have been the master at an earlier backup. */
-    public static List<NodeId> unsavedServers(Plan plan, ClusterTopology topology) {
+    /** The replicas of the masters that a plan saves. One of them may have been the master at an earlier backup, so the plan replaces its file too. */
+    public static List<NodeId> replicasOfSaved(Plan plan, ClusterTopology topology) {
         return topology.nodes().stream()
+                .filter(ClusterNode::isReplica)
                 .map(ClusterNode::id)
-                .filter(server -> plan.steps().stream()
-                        .noneMatch(step -> step instanceof PlanStep.SaveData saved
-                                && saved.master().equals(server)))
+                .filter(replica -> plan.steps().stream()
+                        .anyMatch(step -> step instanceof PlanStep.SaveData saved
+                                && saved.master().equals(topology.topMaster(replica))))
                 .toList();
     }
 

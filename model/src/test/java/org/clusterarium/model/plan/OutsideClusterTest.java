@@ -259,6 +259,18 @@ class OutsideClusterTest {
     }
 
     @Test
+    void aBackupReplacesNoFileOfAGroupThatItDoesNotSave() {
+        ClusterTopology twoGroups = SERVERS.with(List.of(
+                server(0, Optional.empty()),
+                server(1, Optional.of(MASTER)),
+                server(2, Optional.empty()).with(NodeFlag.FAIL, true),
+                server(3, Optional.of(id(2)))));
+
+        assertThat(BackupPlanner.replicasOfSaved(BackupPlanner.plan(ClusterPicture.of(twoGroups), false), twoGroups))
+                .containsExactly(id(1));
+    }
+
+    @Test
     void aReplicaThatDidNotAnswerIsNotPromotedAlthoughNoFlagTellsYet() {
         ClusterPicture silent =
                 new ClusterPicture(SERVERS, Map.of(), Map.of(id(0), facts(2), id(1), facts(1)), SlotFigures.UNKNOWN);

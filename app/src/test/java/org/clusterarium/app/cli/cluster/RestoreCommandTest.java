@@ -291,6 +291,7 @@ class RestoreCommandTest {
             commands.execute("cluster", "resume", seed, "--dry-run");
             assertThat(commands.said()).contains("to be completed");
             try (TestDeployment other = TestDeployment.cluster(1, 0)) {
+                other.send(0, "SET", "of another cluster", "1");
                 assertThat(backUp(other)).as(commands.said()).isZero();
             }
             assertThat(commands.execute("cluster", "resume", seed, "--dry-run")).isEqualTo(1);

@@ -65,7 +65,7 @@ final class BackupStep {
                 Verification result = files.save(context.servers().data(), read, master, step.master());
                 // only the plan of a cluster ends with another step, which tidies the folder itself
                 if (context.plan().steps().getLast().equals(step)) {
-                    files.deleteFilesOf(BackupPlanner.unsavedServers(context.plan(), context.before()));
+                    files.deleteFilesOf(BackupPlanner.replicasOfSaved(context.plan(), context.before()));
                 }
                 return List.of(result);
             });
