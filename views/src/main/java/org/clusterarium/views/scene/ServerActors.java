@@ -163,7 +163,9 @@ final class ServerActors {
 
     /** Whether nothing but its silence tells of a failure. The network of this program can cause that. */
     private boolean isOnlySilent(ClusterNode node) {
-        return moment.findings().contains(new MembershipFinding.NotAsked(node.id()));
+        return moment.findings().stream()
+                .anyMatch(finding -> finding instanceof MembershipFinding.NotAsked silent
+                        && silent.node().equals(node.id()));
     }
 
     private boolean hasBus() {
