@@ -68,8 +68,8 @@ class SavedRecordsTest {
 
     private void note(Class<?> type) {
         String name = type.getSimpleName();
-        if (type.isEnum()) {
-            Stream.of(type.getEnumConstants()).forEach(value -> layouts.add(name + " " + ((Enum<?>) value).name()));
+        if (!WireNames.constants(type).isEmpty()) {
+            WireNames.constants(type).keySet().forEach(word -> layouts.add(name + " " + word));
         } else if (type.isSealed()) {
             WireNames.kinds(type).forEach((word, kind) -> layouts.add(name + " " + word + components(kind)));
         } else if (type.isRecord()) {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 
 /** Collects the parts of a {@link Recovery} while the advisors go through the steps, the last step first. */
 final class RecoveryDraft {
@@ -37,7 +37,7 @@ final class RecoveryDraft {
         List.of(advice, toComplete, done, left, stranded).forEach(Collections::reverse);
     }
 
-    void block(OperationStep step, PlanObstacle why, Object fact) {
+    void block(OperationStep step, ReasonCode why, Object fact) {
         block(step, Reason.of(why, fact));
     }
 

@@ -4,6 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.clusterarium.model.plan.AtomicObstacle;
+import org.clusterarium.model.plan.MoveObstacle;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 
 /** What the user can do about a failed step, derived from its reason. Resuming later or rolling back is always possible too. */
@@ -42,33 +45,36 @@ public enum Remedy {
     /** Whether a step has failed because roles or keys have changed since the plan was made. No remedy helps another attempt then. */
     static boolean needsNewPlan(Reason reason) {
         return reason.all().anyMatch(one -> switch (one.what()) {
-            case ROLE_CHANGED,
-                    REPLICA_GONE,
-                    LIVES_AGAIN,
-                    EMPTIED_SINCE,
-                    LAST_COPY,
-                    MASTER_IS_EMPTY,
-                    IMPORT_WOKE,
-                    OTHER_PROMOTED,
-                    SLOTS_TAKEN -> true;
+            case PlanObstacle.ROLE_CHANGED,
+                    PlanObstacle.REPLICA_GONE,
+                    PlanObstacle.LIVES_AGAIN,
+                    PlanObstacle.EMPTIED_SINCE,
+                    PlanObstacle.LAST_COPY,
+                    PlanObstacle.MASTER_IS_EMPTY,
+                    AtomicObstacle.IMPORT_WOKE,
+                    PlanObstacle.OTHER_PROMOTED,
+                    PlanObstacle.SLOTS_TAKEN -> true;
             default -> false;
         });
     }
 
     private static Remedy ofOne(Reason reason) {
         return switch (reason.what()) {
-            case SAID -> ofError(reason.text());
-            case KEYS_IN_THE_WAY, FOREIGN_KEY, BUSY_AGAIN, KEY_EXISTS -> REPLACE_OR_REMOVE;
-            case NO_REPLY,
-                    MOVE_TOO_SLOW,
-                    GIVES_NO_ANSWER,
-                    UNREACHABLE,
-                    OWNER_DEAD,
-                    MASTER_HANGS,
-                    NOT_ACCEPTED,
-                    KEYS_WITHOUT_OWNER,
-                    MOVE_MAY_GO_ON,
-                    CONNECTION_CLOSED -> NODE;
+            case PlanObstacle.SAID -> ofError(reason.text());
+            case PlanObstacle.KEYS_IN_THE_WAY,
+                    MoveObstacle.FOREIGN_KEY,
+                    MoveObstacle.BUSY_AGAIN,
+                    PlanObstacle.KEY_EXISTS -> REPLACE_OR_REMOVE;
+            case PlanObstacle.NO_REPLY,
+                    MoveObstacle.MOVE_TOO_SLOW,
+                    PlanObstacle.GIVES_NO_ANSWER,
+                    PlanObstacle.UNREACHABLE,
+                    PlanObstacle.OWNER_DEAD,
+                    PlanObstacle.MASTER_HANGS,
+                    PlanObstacle.NOT_ACCEPTED,
+                    PlanObstacle.KEYS_WITHOUT_OWNER,
+                    AtomicObstacle.MOVE_MAY_GO_ON,
+                    PlanObstacle.CONNECTION_CLOSED -> NODE;
             default -> NONE;
         };
     }

@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
 import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
+import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
@@ -342,7 +343,7 @@ public final class SlotMigration {
         } else if (outcome == Outcome.REFUSED) {
             boolean isRedirectedByTarget = MigrateCommand.isFromTarget(answer)
                     && MigrateCommand.errorCode(answer).equals("MOVED");
-            fail(isRedirectedByTarget ? Reason.of(PlanObstacle.TAKES_NO_KEYS, target) : nodeError(answer));
+            fail(isRedirectedByTarget ? Reason.of(MoveObstacle.TAKES_NO_KEYS, target) : nodeError(answer));
         } else if (outcome == Outcome.KEY_EXISTS && !isReplacing()) {
             // MIGRATE does not name the key; the other keys of the batch are now only at the target
             phase = Phase.LIST_LEFT;
@@ -432,7 +433,7 @@ public final class SlotMigration {
         }
         Set<ByteBuffer> atTarget = found.stream().map(ByteBuffer::wrap).collect(Collectors.toSet());
         fail(Reason.of(
-                PlanObstacle.FOREIGN_KEY,
+                MoveObstacle.FOREIGN_KEY,
                 Reason.oneIs(listed.stream()
                         .filter(key -> atTarget.contains(ByteBuffer.wrap(key)))
                         .findFirst())));
@@ -443,10 +444,10 @@ public final class SlotMigration {
                 ? Math.max(1, options.attempts() / 2)
                 : 1;
         Reason reason = switch (outcome) {
-            case KEY_EXISTS -> Reason.of(PlanObstacle.BUSY_AGAIN);
+            case KEY_EXISTS -> Reason.of(MoveObstacle.BUSY_AGAIN);
             case TRY_AGAIN -> Reason.fromReply(answer);
             case NO_REPLY -> nodeError(answer);
-            default -> Reason.of(PlanObstacle.MOVE_TOO_SLOW);
+            default -> Reason.of(MoveObstacle.MOVE_TOO_SLOW);
         };
         if (phase == Phase.MIGRATE) {
             // use REPLACE from now on: unconfirmed keys may have arrived, and the source has the newer values

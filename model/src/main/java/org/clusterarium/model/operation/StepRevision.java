@@ -9,6 +9,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -259,7 +260,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             return new StepRevision(step, Optional.empty(), false);
         }
 
-        private StepRevision blocked(PlanObstacle what, Object... facts) {
+        private StepRevision blocked(ReasonCode what, Object... facts) {
             return new StepRevision(step, Optional.of(Reason.of(what, facts)), true);
         }
     }

@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 
 /**
  * The result of checking the servers' state after a step. A server's "OK" reply does not count as a check.
@@ -25,15 +27,15 @@ public record Verification(Outcome outcome, Reason what) {
         FAILED
     }
 
-    public static Verification passed(PlanObstacle check, Object... facts) {
+    public static Verification passed(ReasonCode check, Object... facts) {
         return new Verification(Outcome.PASSED, Reason.of(check, facts));
     }
 
-    public static Verification unverified(PlanObstacle why, Object... facts) {
+    public static Verification unverified(ReasonCode why, Object... facts) {
         return new Verification(Outcome.UNVERIFIED, Reason.of(why, facts));
     }
 
-    public static Verification failed(PlanObstacle why, Object... facts) {
+    public static Verification failed(ReasonCode why, Object... facts) {
         return new Verification(Outcome.FAILED, Reason.of(why, facts));
     }
 
@@ -45,12 +47,13 @@ public record Verification(Outcome outcome, Reason what) {
     /** Whether a check that has passed for other steps would now read as a statement about all of them. */
     boolean undermines(Reason check) {
         return switch (check.what()) {
-            case CHECKED_KEYS -> doubtsKeys() || what.what() == PlanObstacle.CHECK_UNANSWERED;
-            case CHECKED_REPLICAS -> isWorthRepeating() || what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
-            case CHECKED_IMPORT -> what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
-            case CHECKED_VIEWS ->
+            case PlanObstacle.CHECKED_KEYS -> doubtsKeys() || what.what() == PlanObstacle.CHECK_UNANSWERED;
+            case PlanObstacle.CHECKED_REPLICAS ->
+                isWorthRepeating() || what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
+            case PlanObstacle.CHECKED_IMPORT -> what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
+            case PlanObstacle.CHECKED_VIEWS ->
                 what.what() == PlanObstacle.CHECK_TARGET_RESTARTED || what.what() == PlanObstacle.ROLE_CHANGED;
-            case CHECKED_ROLES ->
+            case PlanObstacle.CHECKED_ROLES ->
                 List.of(
                                 PlanObstacle.REPLICA_NOT_MOVED,
                                 PlanObstacle.REPLICA_GONE,
@@ -64,7 +67,10 @@ public record Verification(Outcome outcome, Reason what) {
     /** Whether moved keys are missing, or may be. */
     private boolean doubtsKeys() {
         return switch (what.what()) {
-            case CHECK_TARGET_RESTARTED, CHECK_FEWER_KEYS, CHECK_NAMES_MISSING, KEYS_LOST -> true;
+            case PlanObstacle.CHECK_TARGET_RESTARTED,
+                    PlanObstacle.CHECK_FEWER_KEYS,
+                    PlanObstacle.CHECK_NAMES_MISSING,
+                    PlanObstacle.KEYS_LOST -> true;
             default -> false;
         };
     }
@@ -73,7 +79,7 @@ public record Verification(Outcome outcome, Reason what) {
     boolean outlastsRollback() {
         return outcome == Outcome.UNVERIFIED
                 && (doubtsKeys()
-                        || what.what() == PlanObstacle.KEYS_UNCONFIRMED
+                        || what.what() == MoveObstacle.KEYS_UNCONFIRMED
                         || what.what() == PlanObstacle.FOREIGN_SUCCESSOR
                         || what.what() == PlanObstacle.SOURCE_REPLACED
                         || what.what() == PlanObstacle.SERVED_HALF_MOVED);

@@ -134,7 +134,7 @@ public final class FixPlanner {
                                 && !ownSlots(replica.id())
                                         .and(ownSlots(view.observer()))
                                         .isEmpty())
-                        .map(successor -> Reason.of(PlanObstacle.BUS_IS_DEAF, view.observer(), successor.id())))
+                        .map(successor -> Reason.of(MoveObstacle.BUS_IS_DEAF, view.observer(), successor.id())))
                 .toList();
     }
 

@@ -1,7 +1,7 @@
 package org.clusterarium.model.plan;
 
-/** Message codes of plans and operations: refusals, failures, unfinished work and check results. Each has an English template with placeholders such as {@code {0}}. */
-public enum PlanObstacle {
+/** Message codes of plans and operations: refusals, failures, unfinished work and check results. */
+public enum PlanObstacle implements ReasonCode {
     BAD_WEIGHT("A weight must be 0 or more, not {0} for {1}"),
     BAD_THRESHOLD("A threshold must be 0 or more percent, not {0}"),
     BACKUP_NOT_WHOLE("The backup would be incomplete, because no node can be read for these slots: {0}"),
@@ -94,8 +94,6 @@ public enum PlanObstacle {
     OWNS_ALREADY("{0} owns these slots already: {1}"),
     BAD_NUMBER("The number of slots must be 1 to 16384, not {0}"),
     TARGET_IS_SOURCE("The target cannot be one of the sources: {0}"),
-
-    // what a repair does not touch
     TARGET_SILENT("{0}: these slots are moving to {1}, which does not answer and may have keys"),
     AFTER_OUTAGE("{0}: {1} cannot move their keys while the cluster is down. Repair the lost slots first"),
     OWNER_REPLACEABLE("{0}: their owner {1} does not answer. One of its replicas can take over"),
@@ -119,8 +117,6 @@ public enum PlanObstacle {
     GHOST_OWNS("{0}: it owns slots. Give them to other masters first"),
     GHOST_FOLLOWED("{0}: it still has replicas. Let them follow another master"),
     MASTER_SILENT("{0}: its master does not answer"),
-
-    // why a server cannot become a member
     NO_CLUSTER_NODE("{0} is not a cluster node. Start it with cluster-enabled yes"),
     TELLS_NOTHING("{0} does not report its details: {1}"),
     LOGS_IN_OTHERWISE(
@@ -133,8 +129,6 @@ public enum PlanObstacle {
     SEVERAL_CLUSTERS("These nodes belong to different clusters: {0}. Name nodes of one cluster only"),
     HAS_SLOTS("{0} is not empty, because it owns slots. CLUSTER RESET removes them"),
     NOT_EMPTY("{0} is not empty (keys: {1}). Only an empty server can join. FLUSHALL there would delete its keys"),
-
-    // how a cluster differs from the one that a plan was made for
     OTHER_CLUSTER("none of the nodes is known, so this is another cluster"),
     EPOCH_BACK("the epoch went back from {0} to {1}, so this may be another cluster"),
     EPOCH_ADVANCED("the epoch advanced from {0} to {1}"),
@@ -146,8 +140,6 @@ public enum PlanObstacle {
     OWNS_BY_NOW("node {0} owns slots now: {1}"),
     MASTER_GONE("node {0} is no longer a reachable master"),
     REPLICA_GONE("node {0} is no longer a replica of {1}"),
-
-    // what an interrupted operation left
     HEIR_MISSING("node {0} does not answer, and no replica has replaced it"),
     HEIR_NOT_READY("a replica has taken over, but the other nodes are not ready yet"),
     SLOTS_TAKEN("another node owns these slots now: {0}"),
@@ -164,15 +156,9 @@ public enum PlanObstacle {
     UNDO_REVIVES("A rollback could bring old values back, because {0} may have restarted. Finish the move first"),
     UNDO_IMPOSSIBLE("This cannot be undone now: a step is final, or a server is gone or has another role"),
     NOT_COMBINABLE("The staged plan contains more than moved slots. Apply or discard it before you drag slots"),
-
-    // why an operation does not begin
     CONNECTION_CLOSED("The connection was closed"),
-    UNDER_WAY("Another operation is running. Wait until it ends, or cancel it"),
-    STOPPED_ON_ITS_WAY("The previous operation is unfinished. Continue it, or cancel it"),
     NOT_ALL_ANSWER("Nothing was changed, because every node must answer for this. No usable answer came from: {0}"),
     ONLY_OBSERVES("This connection is read-only. Switch it to operate mode first"),
-    OTHER_PROCESS("{1} is running an operation on this cluster ({0}). Wait until it ends"),
-    LEFT_UNFINISHED("An earlier operation on this cluster is unfinished ({0}). Resume it, roll it back or leave it"),
     NOT_LEFT("This cluster has no such unfinished operation: {0}"),
     ANOTHER_NODE("Another node answers at {0} now. Make a new plan"),
     NO_LOGIN("The servers do not accept the login. Check the user and the password"),
@@ -316,25 +302,19 @@ public enum PlanObstacle {
             "A Sentinel at {1} watches {0}, and decides which master stays. If it knows both, it demotes one within about ten seconds. To keep a master that it does not know, first let all Sentinels watch that one"),
     NO_AUDIT("Nothing was sent, because the audit log {0} cannot be written ({1})"),
     UNREADABLE("{0} sent an answer that cannot be read: {1}"),
-
-    // why a step failed
     /** A verbatim message from a server or the operating system. */
     SAID("{0}"),
     /** The local error message for a node that gave no answer. */
     NO_REPLY("{0}"),
     AFTER("{0} (after {1} s)"),
     ATTEMPTS("{0} ({1} attempts)"),
-    /** A third fact is only for the recovery: the slots of which a relay may have left copies. */
-    SLOTS_FAILED("slots {0}: {1}"),
     SOURCE_SAYS("source: {0}"),
     TARGET_SAYS("target: {0}"),
     KEYS_IN_THE_WAY(
             "BUSYKEY: {0} already has {1} keys of slots {2}, which it does not own{3}. These slots were not opened"),
     NO_MASTER_ANY_MORE("node {0} is no longer a master"),
-    TAKES_NO_KEYS("node {0} no longer takes keys of these slots. It became a replica, or the slots were closed there"),
     ANOTHER_ANSWERS("another node is at the address of {0}"),
     HIDES_ITS_VIEW("node {0} does not tell how it sees the cluster: {1}"),
-    BUS_IS_DEAF("node {0} does not hear what node {1} says of itself: does the cluster bus between them work?"),
     REFUSES("node {0} refuses {1}: {2}"),
     CHECKED_KEYS(
             "the new masters have as many keys as the old ones had ({0}), and all keys that were looked up by name ({1})"),
@@ -416,10 +396,6 @@ public enum PlanObstacle {
     SERVED_HALF_MOVED("{0} took over half-moved slots. Writes to them may be lost, and deleted keys may be back"),
     FOREIGN_SUCCESSOR("{0} came from another shard, and has replaced {1}. If it had not synced, keys are lost"),
     SOURCE_REPLACED("{0} has replaced the source {1}. If it had not received all writes, those are lost"),
-    KEYS_UNCONFIRMED("{0} did not confirm some keys in time. If clients deleted them meanwhile, they may be back"),
-    IMPORT_MAY_WAKE(
-            "{0} hung during its import. If it still hangs, kill it: when it wakes up, it can take the slots with old keys"),
-    IMPORT_WOKE("{0} took the slots although its replica had replaced it. Writes to them may be lost"),
     UNDONE_IN_PART("the rollback is incomplete: it has left out steps ({0}). They need a new plan"),
     OPENED_SINCE("{0} has opened slots since the plan was made: {1}"),
     CLOSED_SINCE("{0} has closed slots since the plan was made, perhaps by order of another tool: {1}"),
@@ -450,12 +426,7 @@ public enum PlanObstacle {
     KEYS_WITHOUT_OWNER("node {0} does not answer, or has keys in slots that will have no owner"),
     NOT_COMPARABLE("they cannot be compared with those of the owner"),
     KEYS_STAY("keys of slot {0} did not move: {1}"),
-    MIGRATION_NOT_BEGUN("node {0} does not start the migration: {1}"),
-    MIGRATION_CANCELLED("the migration was cancelled on the server{0}"),
-    MIGRATION_HOPELESS("the server has tried {0} times: {1}"),
     NODE_SAYS("node {0} says: {1}"),
-    MIGRATION_UNREADABLE("{0}. If you continue, these slots move key by key"),
-    MIGRATION_GIVEN_UP("the servers cancelled the migration: {0}"),
     SETS_NO_EPOCH("node {0} does not accept a later epoch: {1}"),
     TAKES_IT_NOT("node {0} refuses it: {1}"),
     NOT_RESET("node {0} was not reset: {1}"),
@@ -466,18 +437,10 @@ public enum PlanObstacle {
     NOT_EMPTIED("node {0} is not emptied: {1}"),
     COPIES_STAY(
             "copies of keys that did not move are left on {1}, in slots {0}. A repair would treat them as keys that are moving: {2}"),
-    SERVERS_GO_ON("node {1} still moves these slots: {0}"),
     MARKS_NOT("node {0} refuses to mark the slots: {1}"),
     LISTS_NO_KEYS("node {0} does not list its keys: {1}"),
-    OWNERS_DISPUTED("source and target do not agree on who owns slots {0}"),
-    HIDES_MIGRATIONS("node {0} does not list its slot migrations: {1}"),
-    MOVE_MAY_GO_ON("node {0} does not answer, and may still move the slots: {1}"),
-    MIGRATION_FORGOTTEN("node {0} no longer knows the migration"),
     NO_SUCH_DATABASE("the last database of {0} has the number {1}, so there is no database {2}"),
-    FOREIGN_KEY("BUSYKEY: the target already has keys of this slot, foreign ones or copies of a broken MIGRATE{0}"),
     ONE_IS(" (one is {0})"),
-    BUSY_AGAIN("BUSYKEY although replacing"),
-    MOVE_TOO_SLOW("IOERR: source and target did not finish in time"),
     BACKUP_UNWRITABLE("the backup could not be made: {0}"),
     RESTORE_LACKS_KEYS(
             "only {1} of the {2} keys of {0} are in the cluster. Another client may have deleted some, or a server evicts keys"),
@@ -493,7 +456,7 @@ public enum PlanObstacle {
         this.sentence = sentence;
     }
 
-    /** The English template with its placeholders. */
+    @Override
     public String sentence() {
         return sentence;
     }

@@ -14,12 +14,12 @@ import org.clusterarium.model.text.Placeholders;
  *
  * @param facts ids of nodes, slots, numbers, texts, reasons and lists of these, in the order of the message's placeholders
  */
-public record Reason(PlanObstacle what, List<Object> facts) {
+public record Reason(ReasonCode what, List<Object> facts) {
     public Reason {
         facts = List.copyOf(facts);
     }
 
-    public static Reason of(PlanObstacle what, Object... facts) {
+    public static Reason of(ReasonCode what, Object... facts) {
         return new Reason(what, List.of(facts));
     }
 

@@ -7,7 +7,7 @@ public class RefusedException extends IllegalStateException {
     private final transient Reason reason;
 
     /** @param facts in the order in which the sentence names them */
-    public RefusedException(PlanObstacle what, Object... facts) {
+    public RefusedException(ReasonCode what, Object... facts) {
         this(Reason.of(what, facts));
     }
 

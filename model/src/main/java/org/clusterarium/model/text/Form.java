@@ -7,7 +7,6 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,7 +83,7 @@ abstract class Form {
             return EXACT_TEXT;
         } else if (kind == Object.class) {
             return new ObjectForm(owner);
-        } else if (kind.isEnum()) {
+        } else if (!WireNames.constants(kind).isEmpty()) {
             return new EnumForm(kind);
         }
         Form word = WORDS.get(kind);
@@ -115,13 +114,11 @@ abstract class Form {
 
     private static final class EnumForm extends Form {
         private final Class<?> type;
-        private final Map<String, Object> values = new HashMap<>();
+        private final Map<String, Object> values;
 
         EnumForm(Class<?> type) {
             this.type = type;
-            for (Object value : type.getEnumConstants()) {
-                values.put(((Enum<?>) value).name(), value);
-            }
+            values = WireNames.constants(type);
         }
 
         @Override

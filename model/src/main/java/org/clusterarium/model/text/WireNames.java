@@ -28,6 +28,28 @@ public final class WireNames {
         return Collections.unmodifiableMap(kinds);
     }
 
+    /**
+     * The constants of an enum, or of all enums of a sealed type, by their names. Empty for other types.
+     *
+     * @throws IllegalArgumentException if two have the same name
+     */
+    public static Map<String, Object> constants(Class<?> type) {
+        Map<String, Object> constants = new LinkedHashMap<>();
+        Class<?>[] enums =
+                type.isInterface() && type.isSealed() ? type.getPermittedSubclasses() : new Class<?>[] {type};
+        for (Class<?> one : enums) {
+            if (!one.isEnum()) {
+                return Map.of();
+            }
+            for (Object value : one.getEnumConstants()) {
+                if (constants.put(((Enum<?>) value).name(), value) != null) {
+                    throw new IllegalArgumentException("Two constants are called " + value);
+                }
+            }
+        }
+        return Collections.unmodifiableMap(constants);
+    }
+
     private static void collect(Class<?> type, Map<String, Class<?>> kinds) {
         for (Class<?> kind : type.getPermittedSubclasses()) {
             if (kind.isSealed()) {

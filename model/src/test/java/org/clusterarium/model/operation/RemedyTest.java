@@ -3,6 +3,7 @@ package org.clusterarium.model.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ class RemedyTest {
     void serversThatLostEachOtherPointToANode() {
         Reason said = Reason.of(PlanObstacle.SAID, "Connection lost to target.");
 
-        assertThat(Remedy.of(Reason.of(PlanObstacle.MIGRATION_GIVEN_UP, List.of(said))))
+        assertThat(Remedy.of(Reason.of(AtomicObstacle.MIGRATION_GIVEN_UP, List.of(said))))
                 .isEqualTo(Remedy.NODE);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,7 @@ class RestartCheckTest {
         return new Noted(node, true, "run2", version, 2_000, RestartCheck.text(settings));
     }
 
-    private List<PlanObstacle> found(Noted now, String wanted, boolean startedEmpty) {
+    private List<ReasonCode> found(Noted now, String wanted, boolean startedEmpty) {
         return new RestartCheck(notes, wanted)
                 .differences(now, startedEmpty).stream().map(Reason::what).toList();
     }

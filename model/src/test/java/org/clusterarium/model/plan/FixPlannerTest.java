@@ -322,6 +322,6 @@ class FixPlannerTest {
         FixPlan fix = FixPlanner.plan(new FixRequest(ClusterObservation.of(views), SlotHoldings.NONE, Set.of()));
 
         assertThat(fix.plan().steps()).isEmpty();
-        assertThat(fix.left()).containsExactly(Reason.of(PlanObstacle.BUS_IS_DEAF, id(0), id(1)));
+        assertThat(fix.left()).containsExactly(Reason.of(MoveObstacle.BUS_IS_DEAF, id(0), id(1)));
     }
 }

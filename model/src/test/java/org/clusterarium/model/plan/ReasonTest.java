@@ -17,15 +17,15 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Journals keep reasons as codes with facts, so that a window in another language words them anew. */
 class ReasonTest {
     private static final NodeId NODE = new NodeId("0123456789abcdef0123456789abcdef01234567");
 
     @ParameterizedTest
-    @EnumSource(PlanObstacle.class)
-    void everyReasonSurvivesAJournal(PlanObstacle what) throws IOException {
+    @MethodSource("org.clusterarium.model.plan.ReasonCode#all")
+    void everyReasonSurvivesAJournal(ReasonCode what) throws IOException {
         Object[] facts = new Object
                 [(int) Pattern.compile("\\{\\d+")
                         .matcher(what.sentence())
@@ -42,7 +42,7 @@ class ReasonTest {
     void factsKeepTheirTypes() throws IOException {
         Reason inner = Reason.of(PlanObstacle.SAID, "ERR a line\nthat ends, 100 %");
         Reason reason = Reason.of(
-                PlanObstacle.SLOTS_FAILED,
+                MoveObstacle.SLOTS_FAILED,
                 SlotSet.of(new SlotRange(5, 9)),
                 List.of(inner, Reason.of(PlanObstacle.ATTEMPTS, inner, 5L)),
                 List.of(NODE),
@@ -63,7 +63,7 @@ class ReasonTest {
 
     @Test
     void aFactThatLooksLikeAPlaceholderStaysAsItIs() {
-        assertThat(Reason.of(PlanObstacle.SLOTS_FAILED, "user:{1}", "$1").text())
+        assertThat(Reason.of(MoveObstacle.SLOTS_FAILED, "user:{1}", "$1").text())
                 .contains("user:{1}", "$1");
     }
 }

@@ -78,7 +78,7 @@ class SoleSurvivorTest {
         assertThat(harm(follow)).isEmpty();
     }
 
-    private Optional<PlanObstacle> harm(PlanStep step) {
+    private Optional<ReasonCode> harm(PlanStep step) {
         ClusterTopology servers = new ClusterTopology(
                 Shape.REPLICATION, List.of(server(0, Optional.empty()), server(1, Optional.of(id(0))), third));
         Plan plan = new Plan(Plan.PlanKind.UNDO, DeploymentIdentity.of(servers), List.of(), List.of(step));

@@ -22,10 +22,12 @@ import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DetailsScroll;
@@ -220,7 +222,7 @@ final class RunningView extends VBox {
         boolean canUndo = operation.canBeUndone();
         Button advised = failsAgain ? end : retry;
         if (hasFailedWith(operation, PlanObstacle.RESTARTED_SINCE)
-                && !hasFailedWith(operation, PlanObstacle.SLOTS_FAILED)) {
+                && !hasFailedWith(operation, MoveObstacle.SLOTS_FAILED)) {
             advised = canUndo ? back : end;
         }
         advised.getStyleClass().add("accent");
@@ -250,7 +252,7 @@ final class RunningView extends VBox {
         if (needsNewPlan(operation)) {
             return words.get("running.failed.roleChanged");
         }
-        if (hasFailedWith(operation, PlanObstacle.FOREIGN_KEY)) {
+        if (hasFailedWith(operation, MoveObstacle.FOREIGN_KEY)) {
             return words.get("running.failed.twoValues");
         }
         return hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY) ? words.get("running.failed.keysInTheWay") : "";
@@ -258,10 +260,10 @@ final class RunningView extends VBox {
 
     private static boolean hasMetForeignKeys(OperationSummary operation) {
         return hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY)
-                || hasFailedWith(operation, PlanObstacle.FOREIGN_KEY);
+                || hasFailedWith(operation, MoveObstacle.FOREIGN_KEY);
     }
 
-    private static boolean hasFailedWith(OperationSummary operation, PlanObstacle obstacle) {
+    private static boolean hasFailedWith(OperationSummary operation, ReasonCode obstacle) {
         return operation.lines().stream()
                 .flatMap(line -> line.reason().stream())
                 .flatMap(Reason::all)

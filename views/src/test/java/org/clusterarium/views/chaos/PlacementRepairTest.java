@@ -8,6 +8,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReshardPlanner;
@@ -31,7 +32,7 @@ class PlacementRepairTest {
                 ReshardPlanner.plan(
                         picture, new ReshardPlanner.ReshardRequest.Number(SampleDeployment.HOST01_6381, 10, List.of())),
                 OperationPace.FULL);
-        port.happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.MOVE_TOO_SLOW)));
+        port.happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(MoveObstacle.MOVE_TOO_SLOW)));
         new PlacementRepair(moment, Runnable::run, failure -> {}).begin();
 
         pollAt(1);

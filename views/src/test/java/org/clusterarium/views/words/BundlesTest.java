@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.clusterarium.model.lesson.Mistake;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.ReasonCode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -36,7 +36,7 @@ class BundlesTest {
         Properties texts = read(english);
         Properties translated = read(chineseOf(english));
         if (english.endsWith("Reason.properties")) {
-            Stream.of(PlanObstacle.values()).forEach(reason -> texts.setProperty(reason.name(), reason.sentence()));
+            ReasonCode.all().forEach(reason -> texts.setProperty(reason.name(), reason.sentence()));
         } else if (english.endsWith("Mistake.properties")) {
             Stream.of(Mistake.values()).forEach(mistake -> texts.setProperty(mistake.name(), mistake.sentence()));
         }

@@ -18,6 +18,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.preview.Risk;
@@ -29,6 +30,7 @@ import org.clusterarium.views.SampleDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a planner says has words in both languages, with names in the place of ids. */
@@ -36,8 +38,8 @@ class PlanWordsTest {
     private static final NodeId NODE = SampleDeployment.HOST01_6381;
 
     @ParameterizedTest
-    @EnumSource(PlanObstacle.class)
-    void everyObstacleHasATextInBothLanguagesAndNoId(PlanObstacle obstacle) {
+    @MethodSource("org.clusterarium.model.plan.ReasonCode#all")
+    void everyObstacleHasATextInBothLanguagesAndNoId(ReasonCode obstacle) {
         RefusedException impossible = new RefusedException(obstacle, NODE, NODE, NODE, NODE, NODE);
         for (Locale language : new Locale[] {Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE}) {
             String words = new PlanWords(language, id -> "01:6381").reason(impossible.reason());

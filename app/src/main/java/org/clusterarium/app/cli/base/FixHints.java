@@ -9,6 +9,7 @@ import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
@@ -78,12 +79,12 @@ public final class FixHints {
         return servers.replicasOf(master).stream().anyMatch(ClusterNode::isUsable);
     }
 
-    public static Optional<String> of(PlanObstacle obstacle) {
+    public static Optional<String> of(ReasonCode obstacle) {
         return switch (obstacle) {
-            case OWNER_REPLACEABLE -> Optional.of(TAKE_OVER);
-            case OWNER_SILENT, TARGET_SILENT -> Optional.of(GIVE_UP);
-            case HEIR_EMPTIED -> Optional.of(EMPTY);
-            case MEMBER_FAILED -> Optional.of(FORGET);
+            case PlanObstacle.OWNER_REPLACEABLE -> Optional.of(TAKE_OVER);
+            case PlanObstacle.OWNER_SILENT, PlanObstacle.TARGET_SILENT -> Optional.of(GIVE_UP);
+            case PlanObstacle.HEIR_EMPTIED -> Optional.of(EMPTY);
+            case PlanObstacle.MEMBER_FAILED -> Optional.of(FORGET);
             default -> Optional.empty();
         };
     }

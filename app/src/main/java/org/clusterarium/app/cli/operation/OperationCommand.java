@@ -35,6 +35,7 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -243,7 +244,7 @@ public abstract class OperationCommand extends ServerCommand {
     private static String blockedMessage(Path journal) {
         return JournalFile.holder(journal)
                 .map(holder ->
-                        new RefusedException(PlanObstacle.OTHER_PROCESS, journal.getFileName(), holder).getMessage())
+                        new RefusedException(LockObstacle.OTHER_PROCESS, journal.getFileName(), holder).getMessage())
                 .orElse("An earlier operation on this cluster is unfinished (" + journal.getFileName()
                         + "): cluster resume continues it, and with --roll-back or --leave ends it.");
     }
@@ -389,10 +390,10 @@ public abstract class OperationCommand extends ServerCommand {
             });
         } catch (RefusedException refused) {
             String hint = switch (refused.reason().what()) {
-                case KEY_STALLS -> " Nothing was changed; --big-keys moves it all the same.";
-                case TARGET_EVICTS, TARGET_FILLS, IMPORT_EVICTS ->
+                case PlanObstacle.KEY_STALLS -> " Nothing was changed; --big-keys moves it all the same.";
+                case PlanObstacle.TARGET_EVICTS, PlanObstacle.TARGET_FILLS, PlanObstacle.IMPORT_EVICTS ->
                     " Nothing was changed; --evict moves them all the same.";
-                case SERVER_FORGOTTEN ->
+                case PlanObstacle.SERVER_FORGOTTEN ->
                     " Nothing was changed; if it is gone for good, run sentinel reset --forget-servers.";
                 default -> "";
             };

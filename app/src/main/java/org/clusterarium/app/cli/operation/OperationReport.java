@@ -30,6 +30,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Remedy;
+import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FixPlanner;
@@ -37,6 +38,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.FindingWords;
@@ -251,7 +253,7 @@ final class OperationReport implements OperationListener {
                 console.println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
             } else if (phase != OperationPhase.DONE) {
                 printDoubts(state.unverifiedReasons().stream()
-                        .filter(doubt -> doubt.what() == PlanObstacle.IMPORT_MAY_WAKE
+                        .filter(doubt -> doubt.what() == AtomicObstacle.IMPORT_MAY_WAKE
                                 || doubt.what() == PlanObstacle.FAILED_IN_HANDOVER
                                 || doubt.what() == PlanObstacle.CHECK_TARGET_RESTARTED)
                         .toList());
@@ -357,21 +359,22 @@ final class OperationReport implements OperationListener {
 
     private static Optional<String> advice(Reason reason) {
         return switch (reason.what()) {
-            case KEY_EXISTS ->
+            case PlanObstacle.KEY_EXISTS ->
                 Optional.of(
                         "cluster resume --replace overwrites such keys with those of the source. --keep-target keeps those of the cluster.");
-            case NOT_RESET ->
+            case PlanObstacle.NOT_RESET ->
                 reason.text().contains("containing keys")
                         ? Optional.of(
                                 "This node owns no slots, so no client can read its keys. After a restart from a file they are old copies. Look at them with SCAN. If you do not need them, run FLUSHALL on this node only, and resume.")
                         : advice(Remedy.of(reason));
-            case SOURCE_WITHHOLDS ->
+            case PlanObstacle.SOURCE_WITHHOLDS ->
                 reason.text().contains("READONLY")
                         ? Optional.of(
                                 "The source is a replica now. End this import with --leave, and import from its master.")
                         : advice(Remedy.of(reason));
-            case KEYS_ONLY_THERE -> Optional.of("If you do not need them: cluster add-node --replica --discard-keys.");
-            case RESTARTED_SINCE ->
+            case PlanObstacle.KEYS_ONLY_THERE ->
+                Optional.of("If you do not need them: cluster add-node --replica --discard-keys.");
+            case PlanObstacle.RESTARTED_SINCE ->
                 Optional.of("Check its keys. Then roll back if something was changed, and make a new plan.");
             default -> advice(Remedy.of(reason));
         };
@@ -484,5 +487,5 @@ final class OperationReport implements OperationListener {
             List<Failure> failures,
             List<String> obstacles) {}
 
-    record Failure(int step, PlanObstacle code, String reason, Remedy remedy) {}
+    record Failure(int step, ReasonCode code, String reason, Remedy remedy) {}
 }

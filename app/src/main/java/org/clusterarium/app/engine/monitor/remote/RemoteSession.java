@@ -48,6 +48,7 @@ import org.clusterarium.model.observe.GossipRecorder;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
@@ -377,7 +378,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
             }
             listeners.beforeOperating().run();
         } else if (work.isPresent() && work.get().isRunning()) {
-            throw new RefusedException(PlanObstacle.UNDER_WAY);
+            throw new RefusedException(LockObstacle.UNDER_WAY);
         }
         gateway.switchTo(mode);
     }

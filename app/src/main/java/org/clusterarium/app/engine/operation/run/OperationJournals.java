@@ -20,9 +20,9 @@ import org.clusterarium.app.engine.storage.ProcessLock;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -109,8 +109,8 @@ public final class OperationJournals {
             if (!replacedJournal.equals(Optional.of(path)) && !waitsFor(path, next)) {
                 String name = String.valueOf(path.getFileName());
                 throw JournalFile.holder(path)
-                        .map(holder -> new RefusedException(PlanObstacle.OTHER_PROCESS, name, holder))
-                        .orElseGet(() -> new RefusedException(PlanObstacle.LEFT_UNFINISHED, name));
+                        .map(holder -> new RefusedException(LockObstacle.OTHER_PROCESS, name, holder))
+                        .orElseGet(() -> new RefusedException(LockObstacle.LEFT_UNFINISHED, name));
             }
         }
     }

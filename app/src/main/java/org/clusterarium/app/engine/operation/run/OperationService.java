@@ -27,6 +27,7 @@ import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Rollbacks;
 import org.clusterarium.model.operation.UnfinishedOperation;
+import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -349,7 +350,7 @@ public final class OperationService implements SessionWork {
         synchronized (this) {
             if (closed || runnerThread != null) {
                 operation.closeQuietly();
-                throw new RefusedException(closed ? PlanObstacle.CONNECTION_CLOSED : PlanObstacle.UNDER_WAY);
+                throw new RefusedException(closed ? PlanObstacle.CONNECTION_CLOSED : LockObstacle.UNDER_WAY);
             }
             OperationRun before = run;
             if (before != null && before != operation) {
@@ -387,10 +388,10 @@ public final class OperationService implements SessionWork {
             synchronized (this) {
                 OperationRun last = run;
                 if (starting || runnerThread != null) {
-                    throw new RefusedException(PlanObstacle.UNDER_WAY);
+                    throw new RefusedException(LockObstacle.UNDER_WAY);
                 }
                 if (last != null && !last.isOver()) {
-                    throw new RefusedException(PlanObstacle.STOPPED_ON_ITS_WAY);
+                    throw new RefusedException(LockObstacle.STOPPED_ON_ITS_WAY);
                 }
                 starting = true;
             }

@@ -33,6 +33,8 @@ import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.operation.SlotSituation;
 import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.AtomicObstacle;
+import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -97,7 +99,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
 
     private SlotSet slotsWithCopies(OperationStep step) {
         return state.reason(step.number())
-                .filter(reason -> reason.what() == PlanObstacle.SLOTS_FAILED)
+                .filter(reason -> reason.what() == MoveObstacle.SLOTS_FAILED)
                 .map(reason -> reason.facts().getLast() instanceof SlotSet slots ? slots : SlotSet.EMPTY)
                 .orElse(SlotSet.EMPTY);
     }
@@ -178,7 +180,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         for (AtomicMove move : running) {
             while (task(move).isPresent()) {
                 if (System.nanoTime() > end) {
-                    left.add(Reason.of(PlanObstacle.SERVERS_GO_ON, move.move().slots(), move.node()));
+                    left.add(Reason.of(AtomicObstacle.SERVERS_GO_ON, move.move().slots(), move.node()));
                     break;
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);

@@ -18,6 +18,7 @@ import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
@@ -93,7 +94,7 @@ final class AtomicSlotMigrationStep implements Step {
                 setMovedKeys(io, 0);
             }
             if (isGivenUp(whole.target())) {
-                io.progress().doubt(PlanObstacle.IMPORT_MAY_WAKE, whole.target());
+                io.progress().doubt(AtomicObstacle.IMPORT_MAY_WAKE, whole.target());
                 cancelAtSource(io);
             }
             throw failed;
@@ -166,7 +167,7 @@ final class AtomicSlotMigrationStep implements Step {
             if (disputed.isEmpty()) {
                 return left;
             }
-            retry(io, deadline, Reason.of(PlanObstacle.OWNERS_DISPUTED, disputed.toString()));
+            retry(io, deadline, Reason.of(AtomicObstacle.OWNERS_DISPUTED, disputed.toString()));
         }
     }
 
@@ -177,7 +178,7 @@ final class AtomicSlotMigrationStep implements Step {
                 && io.views(List.of(context.addressOf(whole.source()))).stream()
                         .anyMatch(view -> context.isReplaced(whole.target(), view.topology()))) {
             throw new RefusedException(
-                    arrivedSlots > 0 ? PlanObstacle.IMPORT_WOKE : PlanObstacle.NO_MASTER_ANY_MORE, whole.target());
+                    arrivedSlots > 0 ? AtomicObstacle.IMPORT_WOKE : PlanObstacle.NO_MASTER_ANY_MORE, whole.target());
         }
     }
 
@@ -203,10 +204,10 @@ final class AtomicSlotMigrationStep implements Step {
             if (reply instanceof NodeReply.Array) {
                 return ServerTask.list(reply);
             } else if (reply.answered()) {
-                throw new RefusedException(PlanObstacle.HIDES_MIGRATIONS, move.node(), Reason.fromReply(reply));
+                throw new RefusedException(AtomicObstacle.HIDES_MIGRATIONS, move.node(), Reason.fromReply(reply));
             }
             requireNotDead(io, move.node(), reply);
-            retry(io, deadline, Reason.of(PlanObstacle.MOVE_MAY_GO_ON, move.node(), Reason.fromReply(reply)));
+            retry(io, deadline, Reason.of(AtomicObstacle.MOVE_MAY_GO_ON, move.node(), Reason.fromReply(reply)));
         }
     }
 
@@ -218,7 +219,7 @@ final class AtomicSlotMigrationStep implements Step {
         NodeReply reply = io.ask(move.node(), move.start());
         mayBeRunning = !(reply instanceof NodeReply.Error);
         if (reply instanceof NodeReply.Error refused) {
-            Reason refusal = Reason.of(PlanObstacle.MIGRATION_NOT_BEGUN, move.node(), Reason.fromReply(refused));
+            Reason refusal = Reason.of(AtomicObstacle.MIGRATION_NOT_BEGUN, move.node(), Reason.fromReply(refused));
             if (!AtomicMove.isTransient(refused.message())) {
                 throw new RefusedException(refusal);
             }
@@ -241,7 +242,7 @@ final class AtomicSlotMigrationStep implements Step {
             mayBeRunning = ours.filter(task -> !task.state().isOver()).isPresent();
             name = ours.map(ServerTask::name);
             if (ours.isEmpty()) {
-                retry(io, deadline, Reason.of(PlanObstacle.MIGRATION_FORGOTTEN, move.node()));
+                retry(io, deadline, Reason.of(AtomicObstacle.MIGRATION_FORGOTTEN, move.node()));
             } else if (mayBeRunning) {
                 supervise(io, deadline, ours.get(), tasks);
             } else if (ours.get().state() == ServerTask.State.FAILED) {
@@ -249,7 +250,7 @@ final class AtomicSlotMigrationStep implements Step {
             } else if (ours.get().state() == ServerTask.State.CANCELLED && !isCancelled) {
                 String message = ours.get().message();
                 failure = Optional.of(
-                        Reason.of(PlanObstacle.MIGRATION_CANCELLED, message.isEmpty() ? "" : ": " + message));
+                        Reason.of(AtomicObstacle.MIGRATION_CANCELLED, message.isEmpty() ? "" : ": " + message));
             }
         } while (mayBeRunning);
     }
@@ -264,7 +265,7 @@ final class AtomicSlotMigrationStep implements Step {
         boolean isUnwanted = io.isStopping() || isGivenUp(move.otherNode());
         if (!isCancelled && (isHopeless || isUnwanted && !move.cancelsOthers(all, ours.name()))) {
             failure = Optional.of(Reason.of(
-                            PlanObstacle.MIGRATION_HOPELESS,
+                            AtomicObstacle.MIGRATION_HOPELESS,
                             ours.retries(),
                             Reason.of(PlanObstacle.SAID, ours.message())))
                     .filter(any -> isHopeless);
@@ -299,11 +300,11 @@ final class AtomicSlotMigrationStep implements Step {
                                 move.otherNode(),
                                 Reason.of(PlanObstacle.SAID, task.message())));
         Reason words = Reason.of(
-                PlanObstacle.MIGRATION_GIVEN_UP,
+                AtomicObstacle.MIGRATION_GIVEN_UP,
                 Stream.concat(Stream.of(Reason.of(PlanObstacle.SAID, ours.message())), more)
                         .toList());
         if (theirs.filter(ServerTask::isUnreadable).isPresent()) {
-            throw new RefusedException(PlanObstacle.MIGRATION_UNREADABLE, words);
+            throw new RefusedException(AtomicObstacle.MIGRATION_UNREADABLE, words);
         } else if (ours.message().contains("NOAUTH") || ours.message().contains("WRONGPASS")) {
             // the servers log in to each other as replicas do, which their message does not say
             Reason login = Reason.of(PlanObstacle.LOGS_IN_OTHERWISE, move.otherNode());

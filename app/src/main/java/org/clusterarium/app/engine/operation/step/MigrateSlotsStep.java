@@ -28,6 +28,7 @@ import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
 import org.clusterarium.model.operation.SlotSituation;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.KnownDefect;
+import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -101,7 +102,7 @@ final class MigrateSlotsStep implements Step {
         SlotMigrationPipeline pipeline = pipeline(withOwnCopies(io, moveOptions), openSlots);
         io.drive(new PipelineDriver(io, move, pipeline));
         if (pipeline.hasUnconfirmedKeys()) {
-            io.progress().doubt(PlanObstacle.KEYS_UNCONFIRMED, move.target());
+            io.progress().doubt(MoveObstacle.KEYS_UNCONFIRMED, move.target());
         }
         requireComplete(pipeline);
     }
@@ -134,7 +135,7 @@ final class MigrateSlotsStep implements Step {
     private void awaitSituations(StepIo io) {
         for (int polls = 1; !readSituations(io); polls++) {
             if (polls == BUS_POLLS) {
-                throw new RefusedException(PlanObstacle.BUS_IS_DEAF, move.target(), move.source());
+                throw new RefusedException(MoveObstacle.BUS_IS_DEAF, move.target(), move.source());
             }
             io.sleep(BUS_PAUSE);
         }
@@ -312,7 +313,7 @@ final class MigrateSlotsStep implements Step {
         throw failures.isEmpty()
                 ? new StepIo.Stopped()
                 : new RefusedException(
-                        PlanObstacle.SLOTS_FAILED,
+                        MoveObstacle.SLOTS_FAILED,
                         firstRanges(SlotSet.ofSlots(failures.keySet())),
                         firstReasons(failures.values()),
                         ended.slotsWithCopies());
@@ -320,7 +321,7 @@ final class MigrateSlotsStep implements Step {
 
     /** Each slot names another foreign key, and one example is enough. */
     private static List<Reason> firstReasons(Collection<Reason> all) {
-        Predicate<Reason> isForeignKey = reason -> reason.what() == PlanObstacle.FOREIGN_KEY;
+        Predicate<Reason> isForeignKey = reason -> reason.what() == MoveObstacle.FOREIGN_KEY;
         return Stream.concat(
                         all.stream().filter(isForeignKey).limit(1),
                         all.stream().filter(isForeignKey.negate()).distinct())

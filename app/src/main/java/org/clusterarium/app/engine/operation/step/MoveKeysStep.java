@@ -6,6 +6,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
+import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -61,7 +62,7 @@ final class MoveKeysStep implements Step {
             case REFUSED, RELEASED -> throw new RefusedException(strays.keysStay(Reason.fromReply(reply)));
             case TIMED_OUT -> {
                 size = size.afterTimeout();
-                strays.retry(Reason.of(PlanObstacle.MOVE_TOO_SLOW));
+                strays.retry(Reason.of(MoveObstacle.MOVE_TOO_SLOW));
             }
             case TRY_AGAIN, NO_REPLY -> strays.retry(Reason.fromReply(reply));
             default -> {

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.Verification;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.topology.NodeId;
 
 /** What a running step has done, checked and noted so far. The step writes it, and the runner reads it while the step waits. */
@@ -64,7 +64,7 @@ public final class StepProgress {
     }
 
     /** Marks the result as unverified because of a node, even if all checks pass. */
-    void doubt(PlanObstacle why, NodeId node) {
+    void doubt(ReasonCode why, NodeId node) {
         doubt(Verification.unverified(why, node));
     }
 

@@ -13,6 +13,7 @@ import org.clusterarium.app.engine.operation.verify.ServerReader;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
+import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -190,7 +191,7 @@ final class VerifiedMoveStep implements Step {
                         .anyMatch(view -> context.isReplaced(move.target(), view)
                                 && view.isUsable(move.target())
                                 && !view.slotsOf(move.target()).and(slots).isEmpty())) {
-            throw new RefusedException(PlanObstacle.IMPORT_WOKE, move.target());
+            throw new RefusedException(AtomicObstacle.IMPORT_WOKE, move.target());
         }
     }
 

@@ -32,6 +32,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.plan.SentinelPlanner;
@@ -308,7 +309,7 @@ class ChangeAfterPreflightTest {
     }
 
     /** Runs a plan, with a change just before its first step. Returns why steps have failed. */
-    private List<PlanObstacle> failures(TestDeployment servers, Function<ClusterPicture, Plan> planner, Runnable change)
+    private List<ReasonCode> failures(TestDeployment servers, Function<ClusterPicture, Plan> planner, Runnable change)
             throws IOException {
         List<NodeAddress> seeds = Stream.concat(servers.sentinels().stream(), servers.servers().stream())
                 .map(RedisProcess::address)

@@ -35,9 +35,9 @@ import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
@@ -269,7 +269,7 @@ class OperationServiceTest {
                 List.of(),
                 List.of(new PlanStep.MoveSlots(new SlotMove(id(cluster, 0), id(cluster, 1), slot))));
         try (JournalFile journal = journals().begin(OperationJournals.prepare(plan, picture.topology(), 1))) {
-            Reason failure = Reason.of(PlanObstacle.SLOTS_FAILED, "0", List.of(), slot);
+            Reason failure = Reason.of(MoveObstacle.SLOTS_FAILED, "0", List.of(), slot);
             for (OperationEvent event : List.of(
                     new OperationEvent.Copying(), new OperationEvent.Begun(0), new OperationEvent.Failed(0, failure))) {
                 journal.append(event, System.currentTimeMillis());

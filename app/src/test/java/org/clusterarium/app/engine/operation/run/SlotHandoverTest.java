@@ -33,6 +33,7 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -150,7 +151,7 @@ class SlotHandoverTest {
         assertThat(cluster.server(1).ask("GET", KEY))
                 .as("the deleted key is back")
                 .isEqualTo("value");
-        assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(PlanObstacle.KEYS_UNCONFIRMED);
+        assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(MoveObstacle.KEYS_UNCONFIRMED);
     }
 
     @Test
@@ -170,7 +171,7 @@ class SlotHandoverTest {
         assertThat(cluster.server(1).ask("GET", KEY))
                 .as("the deleted key is back")
                 .isEqualTo("value");
-        assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(PlanObstacle.KEYS_UNCONFIRMED);
+        assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(MoveObstacle.KEYS_UNCONFIRMED);
     }
 
     @Test
