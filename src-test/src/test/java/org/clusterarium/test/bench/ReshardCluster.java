@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.RespClient;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.DelayProxy;
 import org.clusterarium.testservers.FreePorts;
 
 /** Six redis-servers, three of them masters with small keys, without persistence. */
@@ -53,7 +55,7 @@ final class ReshardCluster implements AutoCloseable {
                             + "cluster-allow-replica-migration no\n";
             servers.add(CliNode.launch(kind, port + i, folder, directives + announced, ""));
             if (delayMillis > 0) {
-                proxies.add(new DelayProxy(port + NODES + i, port + i, delayMillis));
+                proxies.add(new DelayProxy(port + NODES + i, port + i, Duration.ofMillis(2L * delayMillis)));
             }
         }
         servers.forEach(CliNode::awaitAnswer);

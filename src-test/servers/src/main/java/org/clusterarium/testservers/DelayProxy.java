@@ -1,0 +1,143 @@
+package org.clusterarium.testservers;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** A distance in front of a server on this computer. It delays bytes in both directions, and does not limit how many are on their way. */
+public final class DelayProxy implements AutoCloseable {
+    private static final int BUFFER = 64 << 10;
+    private static final byte[] END = {};
+
+    private final ServerSocket listening;
+    private final int target;
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final AtomicLong roundTrips = new AtomicLong();
+    private volatile long oneWayNanos;
+
+    private record Parcel(byte[] bytes, long dueNanos) {}
+
+    /** Listens on a loopback port, and passes on to another. */
+    public DelayProxy(int port, int target, Duration roundTrip) {
+        this.target = target;
+        this.oneWayNanos = roundTrip.toNanos() / 2;
+        try {
+            this.listening = new ServerSocket(port, 200, InetAddress.getLoopbackAddress());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Thread.ofPlatform().daemon().start(this::accept);
+    }
+
+    /** Listens on a free port. */
+    public static DelayProxy to(int target, Duration roundTrip) {
+        return new DelayProxy(FreePorts.next(1), target, roundTrip);
+    }
+
+    public NodeAddress address() {
+        return NodeAddress.of("127.0.0.1", listening.getLocalPort());
+    }
+
+    /** Changes the distance, also for open connections. */
+    public void delay(Duration roundTrip) {
+        oneWayNanos = roundTrip.toNanos() / 2;
+    }
+
+    /** How often a client has sent its first bytes, or more bytes after a reply, summed over all connections. */
+    public long roundTrips() {
+        return roundTrips.get();
+    }
+
+    private void accept() {
+        while (!listening.isClosed()) {
+            try {
+                connect(listening.accept());
+            } catch (IOException closed) {
+                // the loop ends if it was the listener
+            }
+        }
+    }
+
+    /** While the server is down, its clients are accepted and then cut off. */
+    private void connect(Socket near) throws IOException {
+        Socket far;
+        try {
+            near.setTcpNoDelay(true);
+            far = new Socket(InetAddress.getLoopbackAddress(), target);
+        } catch (IOException down) {
+            near.close();
+            return;
+        }
+        sockets.add(near);
+        sockets.add(far);
+        far.setTcpNoDelay(true);
+        AtomicBoolean isAnswered = new AtomicBoolean(true);
+        pass(near, far, () -> roundTrips.addAndGet(isAnswered.getAndSet(false) ? 1 : 0), () -> {});
+        pass(far, near, () -> {}, () -> isAnswered.set(true));
+    }
+
+    private void pass(Socket from, Socket to, Runnable onDeparture, Runnable onArrival) {
+        BlockingQueue<Parcel> road = new LinkedBlockingQueue<>();
+        Thread.ofPlatform().daemon().start(() -> read(from, road, onDeparture));
+        Thread.ofPlatform().daemon().start(() -> write(road, to, onArrival));
+    }
+
+    private void read(Socket from, BlockingQueue<Parcel> road, Runnable onDeparture) {
+        byte[] buffer = new byte[BUFFER];
+        try {
+            InputStream in = from.getInputStream();
+            for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
+                onDeparture.run();
+                road.add(new Parcel(Arrays.copyOf(buffer, count), System.nanoTime() + oneWayNanos));
+            }
+        } catch (IOException closed) {
+            // the end is passed on like everything else
+        }
+        road.add(new Parcel(END, System.nanoTime() + oneWayNanos));
+    }
+
+    private void write(BlockingQueue<Parcel> road, Socket to, Runnable onArrival) {
+        try (OutputStream out = to.getOutputStream()) {
+            Parcel parcel;
+            do {
+                parcel = road.take();
+                for (long left; (left = parcel.dueNanos() - System.nanoTime()) > 0; ) {
+                    LockSupport.parkNanos(left);
+                }
+                onArrival.run();
+                out.write(parcel.bytes());
+            } while (parcel.bytes().length > 0);
+        } catch (IOException closed) {
+            // the other direction notices too
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        sockets.remove(to);
+    }
+
+    @Override
+    public void close() {
+        try {
+            listening.close();
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        } catch (IOException alreadyClosed) {
+            // nothing is left to close
+        }
+    }
+}
