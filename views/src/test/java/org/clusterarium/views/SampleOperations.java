@@ -26,6 +26,7 @@ import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
 import org.clusterarium.model.operation.Inspection;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
@@ -338,7 +339,7 @@ public final class SampleOperations implements Operations, Inspection {
     }
 
     @Override
-    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {
+    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method) {
         asked.add("start " + plan.kind() + " " + pace.keysPerSecond());
         return refusal.isPresent() ? failed() : begin(plan, pace);
     }

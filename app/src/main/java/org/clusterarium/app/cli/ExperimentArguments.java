@@ -53,6 +53,7 @@ public final class ExperimentArguments {
             "--pipeline",
             "--timeout",
             "--throttle",
+            "--atomic",
             "--replicas",
             "--seed",
             "--with-unreachable-masters",

@@ -19,6 +19,10 @@ public sealed interface OperationEvent {
     @WireName("Copying")
     record Copying() implements OperationEvent {}
 
+    /** The user has chosen {@link MoveMethod#ATOMIC}. Without this event, slots move key by key. */
+    @WireName("Atomic")
+    record Atomic() implements OperationEvent {}
+
     /**
      * How fast keys move from now on.
      *

@@ -274,6 +274,11 @@ public final class OperationState {
         return eventsOf(OperationEvent.Paced.class).findAny().isPresent();
     }
 
+    /** How the user wants the slots to move. */
+    public MoveMethod method() {
+        return retainedEvents.contains(new OperationEvent.Atomic()) ? MoveMethod.ATOMIC : MoveMethod.KEY_BY_KEY;
+    }
+
     /** The most recently chosen pace. */
     public OperationPace pace() {
         return eventsOf(OperationEvent.Paced.class)
@@ -386,14 +391,14 @@ public final class OperationState {
                 require(status(checked(begun.step())) != StepStatus.DONE, "step " + begun.step() + " is done");
                 yield step(begun.step(), StepStatus.BEGUN, false, then);
             }
-            case OperationEvent.Copying copying -> new OperationState(operation, statuses, reasons, request, then);
-            case OperationEvent.Paced paced -> new OperationState(operation, statuses, reasons, request, then);
-            case OperationEvent.Noted noted -> new OperationState(operation, statuses, reasons, request, then);
-            case OperationEvent.Identified identified ->
-                new OperationState(operation, statuses, reasons, request, then);
-            case OperationEvent.Saving saving -> new OperationState(operation, statuses, reasons, request, then);
-            case OperationEvent.Pinned pinned -> new OperationState(operation, statuses, reasons, request, then);
-            case OperationEvent.Verified verified -> new OperationState(operation, statuses, reasons, request, then);
+            case OperationEvent.Copying _,
+                    OperationEvent.Atomic _,
+                    OperationEvent.Paced _,
+                    OperationEvent.Noted _,
+                    OperationEvent.Identified _,
+                    OperationEvent.Saving _,
+                    OperationEvent.Pinned _,
+                    OperationEvent.Verified _ -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Done done -> step(done.step(), StepStatus.DONE, true, then);
             case OperationEvent.Stopped stopped -> step(stopped.step(), StepStatus.PENDING, true, then);
             case OperationEvent.Failed failed -> {

@@ -19,7 +19,12 @@ public interface Operations {
      * or was left unfinished, when the mode permits no changes, and when the plan does not fit the cluster any more. An operation that has failed is
      * cancelled first.
      */
-    CompletionStage<OperationProgress> start(Plan plan, OperationPace pace);
+    CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method);
+
+    /** Begins a plan whose slots, if it has any, move key by key. */
+    default CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {
+        return start(plan, pace, MoveMethod.KEY_BY_KEY);
+    }
 
     /** The operation under way, or the last one that ended since the deployment was opened. A cheap read for every frame. */
     Optional<OperationProgress> current();

@@ -16,6 +16,7 @@ import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
 import org.clusterarium.model.operation.Inspection;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
@@ -113,7 +114,7 @@ final class FrozenOperations implements Operations, Inspection {
     }
 
     @Override
-    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {
+    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method) {
         ClusterSurvey before = FrozenSurvey.at(lab, Set.of(Measure.KEYS));
         Operation operation =
                 Operation.prepare("picture", plan, before.picture().topology(), Operation.DEFAULT_SLOTS_PER_STEP);

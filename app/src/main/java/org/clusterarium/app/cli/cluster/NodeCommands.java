@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
+import org.clusterarium.app.cli.operation.SlotMoveCommand;
 import org.clusterarium.app.engine.operation.run.ConfigurationChange;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.operation.run.StoredFactsReader.AbsentReplicas;
@@ -49,7 +50,7 @@ public final class NodeCommands {
 
     /** {@code cluster add-node}. */
     @Command(name = "add-node", description = "Adds an empty server as a master or a replica.")
-    public static final class Add extends OperationCommand.Throttled {
+    public static final class Add extends SlotMoveCommand {
         /** Obstacles that mean the server holds data. They do not stop a future replica, because it does a full sync anyway. */
         private static final Set<PlanObstacle> HOLDS_DATA = Set.of(PlanObstacle.HAS_SLOTS, PlanObstacle.NOT_EMPTY);
 
@@ -140,7 +141,7 @@ public final class NodeCommands {
             name = "remove-node",
             aliases = "del-node",
             description = "Removes a server. First, other masters take its slots and replicas.")
-    public static final class Remove extends OperationCommand.Throttled {
+    public static final class Remove extends SlotMoveCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] NODE",
                 arity = "1..*",

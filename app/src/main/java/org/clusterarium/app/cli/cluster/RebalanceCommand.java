@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
+import org.clusterarium.app.cli.operation.SlotMoveCommand;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.Plan;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 
 /** {@code cluster rebalance}. */
 @Command(name = "rebalance", description = "Gives every master its share of the slots, with as few moves as possible.")
-public final class RebalanceCommand extends OperationCommand.Throttled {
+public final class RebalanceCommand extends SlotMoveCommand {
     @Mixin
     private final Seeds seeds = new Seeds();
 

@@ -2,8 +2,8 @@ package org.clusterarium.app.cli.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
+import org.clusterarium.app.cli.operation.SlotMoveCommand;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -29,7 +29,7 @@ import picocli.CommandLine.TypeConversionException;
             "Moves slots with their keys to a master.",
             "Ctrl-C stops at a safe point. 'cluster resume' then continues or goes back."
         })
-public final class ReshardCommand extends OperationCommand.Throttled {
+public final class ReshardCommand extends SlotMoveCommand {
     @Mixin
     private final Seeds seeds = new Seeds();
 

@@ -151,8 +151,8 @@ public abstract class OperationCommand extends ServerCommand {
         return false;
     }
 
-    OperationPace pace() {
-        return OperationPace.FULL;
+    PreviewedPlan withOptions(PreviewedPlan planned) {
+        return planned;
     }
 
     /** Returns the risks that the user has accepted with options such as {@code --evict}. They apply together with {@code --yes}. */
@@ -256,8 +256,7 @@ public abstract class OperationCommand extends ServerCommand {
             if (movesSlots() && MergedView.of(views).has(Capability.SLOTS)) {
                 Preflight.requireHealthy(views);
             }
-            PreviewedPlan planned = planOrNameProvider(new Surveyed(session, session.survey(measures())))
-                    .at(pace());
+            PreviewedPlan planned = withOptions(planOrNameProvider(new Surveyed(session, session.survey(measures()))));
             if (planned.plan().kind() != PlanKind.CREATE) {
                 Preflight.require(planned.plan(), views);
             }
@@ -351,7 +350,7 @@ public abstract class OperationCommand extends ServerCommand {
 
     private void requireAccess(Session session, PreviewedPlan planned) {
         try {
-            Preflight.requireAccess(context(session), planned.plan(), planned.topology());
+            Preflight.requireAccess(context(session), planned.plan(), planned.topology(), planned.method());
         } catch (RefusedException refused) {
             throw planned.withAddresses(refused, "");
         }
@@ -373,11 +372,12 @@ public abstract class OperationCommand extends ServerCommand {
         OperationContext context = prepare(session);
         Plan plan = planned.plan();
         ClusterTopology now = planned.topology();
-        RunnerOptions options =
-                RunnerOptions.DEFAULT.with(openSlots, yes ? accepted() : RunnerOptions.ACCEPTABLE_RISKS);
+        RunnerOptions options = RunnerOptions.DEFAULT
+                .withMethod(planned.method())
+                .with(openSlots, yes ? accepted() : RunnerOptions.ACCEPTABLE_RISKS);
         OperationReport report = new OperationReport(console, environment, new PlainNames(now, plan.nodes()));
-        try (OperationRun run =
-                OperationRun.begin(context, environment.journals(console::warn), plan, now, options, pace(), report)) {
+        try (OperationRun run = OperationRun.begin(
+                context, environment.journals(console::warn), plan, now, options, planned.pace(), report)) {
             untilBegun.close();
             if (yes) {
                 PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
@@ -462,8 +462,8 @@ public abstract class OperationCommand extends ServerCommand {
         private final Pace throttle = new Pace();
 
         @Override
-        final OperationPace pace() {
-            return throttle.pace;
+        PreviewedPlan withOptions(PreviewedPlan planned) {
+            return planned.at(throttle.pace);
         }
     }
 

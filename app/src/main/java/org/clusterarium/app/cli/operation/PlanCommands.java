@@ -68,7 +68,7 @@ public final class PlanCommands {
 
     /** {@code cluster apply}. */
     @Command(name = "apply", description = "Runs a saved plan, if it still fits the cluster.")
-    public static final class Apply extends OperationCommand.Throttled {
+    public static final class Apply extends SlotMoveCommand {
         @Parameters(
                 paramLabel = "FILE [HOST:PORT]",
                 arity = "1..*",

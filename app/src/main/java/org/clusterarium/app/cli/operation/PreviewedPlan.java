@@ -12,6 +12,7 @@ import org.clusterarium.app.engine.session.PlainNames;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -38,15 +39,21 @@ import org.clusterarium.views.words.Quantities;
  * @param notes for the user, such as what the plan leaves out
  * @param found the measured contents of the slots that move
  * @param pace the rate limit for moving keys
+ * @param method how its slots move
  */
 public record PreviewedPlan(
-        Plan plan, ClusterSurvey survey, List<String> notes, MoveContents found, OperationPace pace) {
+        Plan plan,
+        ClusterSurvey survey,
+        List<String> notes,
+        MoveContents found,
+        OperationPace pace,
+        MoveMethod method) {
     public PreviewedPlan {
         notes = List.copyOf(notes);
     }
 
     PreviewedPlan(Plan plan, ClusterSurvey survey, List<String> notes) {
-        this(plan, survey, notes, MoveContents.UNKNOWN, OperationPace.FULL);
+        this(plan, survey, notes, MoveContents.UNKNOWN, OperationPace.FULL, MoveMethod.KEY_BY_KEY);
     }
 
     /** A plan from a file, which may have been carried out before. */
@@ -58,11 +65,15 @@ public record PreviewedPlan(
     }
 
     private PreviewedPlan with(MoveContents contents) {
-        return new PreviewedPlan(plan, survey, notes, contents, pace);
+        return new PreviewedPlan(plan, survey, notes, contents, pace, method);
     }
 
     PreviewedPlan at(OperationPace chosen) {
-        return new PreviewedPlan(plan, survey, notes, found, chosen);
+        return new PreviewedPlan(plan, survey, notes, found, chosen, method);
+    }
+
+    PreviewedPlan by(MoveMethod chosen) {
+        return new PreviewedPlan(plan, survey, notes, found, pace, chosen);
     }
 
     PlanPreview preview() {
@@ -81,13 +92,13 @@ public record PreviewedPlan(
 
     /** Returns a copy with the measured contents of the slots that move. This reads their keys. */
     PreviewedPlan measured(OperationContext context, Console console) {
-        return withFound(() -> MoveRisks.of(context, plan, topology(), new KeyProgress(console)));
+        return withFound(() -> MoveRisks.of(context, plan, topology(), method, new KeyProgress(console)));
     }
 
     /** Returns a copy with the risks that need no scan of keys. Used when the user skips the preview. */
     PreviewedPlan withoutScan(OperationContext context) {
         return withFound(
-                () -> MoveContents.ofRisks(MoveRisks.withoutScan(context, plan, topology(), pace.isLimited())));
+                () -> MoveContents.ofRisks(MoveRisks.withoutScan(context, plan, topology(), method, pace.isLimited())));
     }
 
     private PreviewedPlan withFound(Supplier<MoveContents> search) {
@@ -111,7 +122,7 @@ public record PreviewedPlan(
                 .flatMap(risk -> Harm.of(risk, plan, topology()).stream())
                 .toList();
         PlanWords words = PlanWords.ofAddresses(topology(), Locale.ENGLISH);
-        new PreviewedPlan(plan, later, notes, found, pace)
+        new PreviewedPlan(plan, later, notes, found, pace, method)
                 .preview().risks().stream()
                         .filter(risk -> Harm.of(risk, plan, topology())
                                 .filter(harm -> !shown.contains(harm))

@@ -20,6 +20,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.operation.MigrateCommand.BigKeys;
 import org.clusterarium.model.operation.MoveDriver;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationState.MoveConcurrency;
 import org.clusterarium.model.operation.ServerTask;
@@ -46,7 +47,7 @@ import org.clusterarium.model.topology.SlotSet;
 public final class ServerCapabilities {
     /** No server was asked: every server has SETSLOT and MIGRATE. */
     public static final ServerCapabilities MINIMAL =
-            new ServerCapabilities(Map.of(), Set.of(), Set.of(), PeerPorts.AS_ANNOUNCED);
+            new ServerCapabilities(Map.of(), Set.of(), Set.of(), PeerPorts.AS_ANNOUNCED, MoveMethod.KEY_BY_KEY);
 
     /** Maximum slots per atomic migration task. Each task forks its source once, and a pause discards what the task has sent. */
     private static final int SLOTS_PER_TASK = 4_096;
@@ -70,11 +71,17 @@ public final class ServerCapabilities {
     private final Set<NodeId> withOpenSlots;
     private final Set<Route> relayRoutes;
     private final PeerPorts ports;
+    private final MoveMethod method;
     /** Per target, the slots that must not use atomic migration: it has failed for them, the target's replicas are too old, or a source lacks rights there. */
     private final Map<NodeId, SlotSet> nonAtomicSlots = new TreeMap<>();
 
     private ServerCapabilities(
-            Map<NodeId, ServerFeatures> features, Set<NodeId> withOpenSlots, Set<Route> relayRoutes, PeerPorts ports) {
+            Map<NodeId, ServerFeatures> features,
+            Set<NodeId> withOpenSlots,
+            Set<Route> relayRoutes,
+            PeerPorts ports,
+            MoveMethod method) {
+        this.method = method;
         this.ports = ports;
         this.features = features;
         this.withOpenSlots = withOpenSlots;
@@ -91,7 +98,7 @@ public final class ServerCapabilities {
      *     that it would get
      */
     public static ServerCapabilities ask(
-            OperationContext context, Plan plan, List<PlanStep> steps, ClusterTopology now) {
+            OperationContext context, Plan plan, List<PlanStep> steps, ClusterTopology now, MoveMethod method) {
         Set<Route> routes = new LinkedHashSet<>();
         Set<Route> fullSyncs = new LinkedHashSet<>();
         Set<Route> compared = new LinkedHashSet<>();
@@ -130,10 +137,13 @@ public final class ServerCapabilities {
                         .map(ClusterNode::id)
                         .toList()),
                 relays.keySet(),
-                PeerPorts.of(ports));
+                PeerPorts.of(ports),
+                method);
         TargetReplicas replicas = new TargetReplicas(
                 context.gateway(), now, routes.stream().map(Route::target).toList());
-        asked.findNonAtomicSlots(context.gateway(), addresses, routes, replicas);
+        if (method == MoveMethod.ATOMIC) {
+            asked.findNonAtomicSlots(context.gateway(), addresses, routes, replicas);
+        }
         TransferChecks checks = new TransferChecks(asked, context.gateway(), addresses, now);
         steps.forEach(step -> checks.requireFeasible(step, asked.ports));
         routes.forEach(route -> checks.requireKeys(route, plan.kind(), replicas));
@@ -253,7 +263,8 @@ public final class ServerCapabilities {
      * They also replace it if the target could evict its own keys or lose function libraries, or if it has failed for these slots before.
      */
     public MoveDriver driver(SlotMove move) {
-        return withOpenSlots.contains(move.source())
+        return method == MoveMethod.KEY_BY_KEY
+                        || withOpenSlots.contains(move.source())
                         || withOpenSlots.contains(move.target())
                         || mightBeEmptied(move)
                         || !nonAtomicSlots
@@ -408,7 +419,7 @@ public final class ServerCapabilities {
         if (isSmallLab()) {
             return LAB_SLOTS_PER_STEP;
         }
-        return anySupportsAtomicMigration()
+        return usesAtomicMigration()
                 ? SLOTS_PER_TASK
                 : canRelay() ? RELAYED_PER_STEP : Operation.DEFAULT_SLOTS_PER_STEP;
     }
@@ -433,10 +444,11 @@ public final class ServerCapabilities {
     public MoveConcurrency concurrency() {
         boolean allPush =
                 features.values().stream().allMatch(one -> one.migrations().contains("MIGRATESLOTS"));
-        return !anySupportsAtomicMigration() ? BY_MIGRATE : allPush ? BY_MIGRATESLOTS : MoveConcurrency.DISJOINT;
+        return !usesAtomicMigration() ? BY_MIGRATE : allPush ? BY_MIGRATESLOTS : MoveConcurrency.DISJOINT;
     }
 
-    private boolean anySupportsAtomicMigration() {
-        return features.values().stream().anyMatch(one -> !one.migrations().isEmpty());
+    private boolean usesAtomicMigration() {
+        return method == MoveMethod.ATOMIC
+                && features.values().stream().anyMatch(one -> !one.migrations().isEmpty());
     }
 }

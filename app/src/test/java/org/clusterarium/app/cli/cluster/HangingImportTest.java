@@ -92,7 +92,17 @@ class HangingImportTest {
     private static int moveFirstSlot(Commands commands, TestDeployment cluster) {
         String target = cluster.addresses().get(1).hostAndPort();
         return commands.execute(
-                "cluster", "reshard", target, "--slot-ranges", "0", "--to", target, "--timeout", "3600000", "--yes");
+                "cluster",
+                "reshard",
+                target,
+                "--slot-ranges",
+                "0",
+                "--to",
+                target,
+                "--timeout",
+                "3600000",
+                "--atomic",
+                "--yes");
     }
 
     /** Its servers wait an hour for each other in a migration. So a move ends only if it does not wait for them. */

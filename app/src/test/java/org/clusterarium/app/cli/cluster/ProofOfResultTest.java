@@ -107,8 +107,8 @@ class ProofOfResultTest {
     @CsvSource({
         "REDIS_7, RESTORE-ASKING, cluster reshard {0} --to {1} --slot-ranges 0-9",
         "REDIS_7, CLUSTER SETSLOT \\d+ NODE, cluster reshard {0} --to {1} --slot-ranges 0-9",
-        "REDIS_8_6, CLUSTER MIGRATION IMPORT, cluster reshard {0} --to {1} --slot-ranges 0-9",
-        "VALKEY_9, CLUSTER MIGRATESLOTS, cluster reshard {0} --to {1} --slot-ranges 0-9",
+        "REDIS_8_6, CLUSTER MIGRATION IMPORT, cluster reshard {0} --atomic --to {1} --slot-ranges 0-9",
+        "VALKEY_9, CLUSTER MIGRATESLOTS, cluster reshard {0} --atomic --to {1} --slot-ranges 0-9",
         "REDIS_7, CONFIG SET, cluster set-config {0} maxmemory=1gb",
         "REDIS_7, CLUSTER REPLICATE, cluster replicate {0} {3} --master-id {2}",
         "REDIS_7, CLUSTER RESET, cluster remove-node {0} {3}"

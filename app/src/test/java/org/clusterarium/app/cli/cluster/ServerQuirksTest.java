@@ -48,7 +48,8 @@ class ServerQuirksTest {
             cluster.send(1, "HSET", "fields", "north", "5");
             cluster.send(1, "HEXPIRE", "fields", "600", "FIELDS", "1", "north");
 
-            assertThat(commands.execute("cluster", "reshard", target, "--to", target, "--slot-ranges", slot, "--yes"))
+            assertThat(commands.execute(
+                            "cluster", "reshard", target, "--to", target, "--slot-ranges", slot, "--atomic", "--yes"))
                     .isEqualTo(1);
             assertThat(commands.said()).contains("If you continue, these slots move key by key");
 

@@ -174,6 +174,7 @@ class ServersOfTodayTest {
                             first,
                             "--throttle",
                             "1",
+                            "--atomic",
                             "--yes"))
                     .as(commands.said())
                     .isZero();

@@ -91,11 +91,11 @@ class OperationCommandTest {
     }
 
     @Test
-    void serversWithAtomicMigrationUseItAndThePreviewSaysSo() {
+    void atomicMigrationIsUsedOnRequestAndThePreviewSaysSo() {
         try (MigratingCluster cluster = new MigratingCluster(MigratingCluster.Kind.REDIS, 3)) {
             String seed = cluster.addresses().get(0).hostAndPort();
             String[] reshard = {
-                "cluster", "reshard", seed, "--from", cluster.id(0), "--to", cluster.id(2), "--slots", "300"
+                "cluster", "reshard", seed, "--from", cluster.id(0), "--to", cluster.id(2), "--slots", "300", "--atomic"
             };
             assertThat(execute(with(reshard, "--dry-run"))).as(err.toString()).isZero();
             assertThat(out.toString()).contains("[NOTE] These servers move 300 slots (5161–5460) themselves");

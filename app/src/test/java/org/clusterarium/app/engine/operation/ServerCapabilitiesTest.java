@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
@@ -98,7 +99,7 @@ class ServerCapabilitiesTest {
     private static ServerCapabilities ask(TroubleKind trouble, int silences) {
         OperationContext context = new OperationContext(
                 new Busy(trouble, silences, ""), SecretSupplier.NONE, (node, sink) -> 0, Path.of("unused"));
-        return ServerCapabilities.ask(context, PLAN, PLAN.steps(), NOW);
+        return ServerCapabilities.ask(context, PLAN, PLAN.steps(), NOW, MoveMethod.KEY_BY_KEY);
     }
 
     @Test
@@ -120,7 +121,7 @@ class ServerCapabilitiesTest {
     private static ServerCapabilities ofServersThatSay(String info) {
         OperationContext context = new OperationContext(
                 new Busy(TroubleKind.NO_ANSWER, 0, info), SecretSupplier.NONE, (node, sink) -> 0, Path.of("unused"));
-        return ServerCapabilities.ask(context, PLAN, PLAN.steps(), NOW);
+        return ServerCapabilities.ask(context, PLAN, PLAN.steps(), NOW, MoveMethod.KEY_BY_KEY);
     }
 
     @Test

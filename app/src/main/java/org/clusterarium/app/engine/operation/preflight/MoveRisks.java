@@ -25,6 +25,7 @@ import org.clusterarium.app.engine.operation.ServerCapabilities;
 import org.clusterarium.app.engine.operation.step.StepContext;
 import org.clusterarium.model.check.UserLogins;
 import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
@@ -77,8 +78,10 @@ public final class MoveRisks {
      * @param progress counts keys; cancels the scan with a {@link CancellationException} when the result is no longer wanted
      * @throws IllegalStateException if a server could not accept the data it would get
      */
-    public static MoveContents of(OperationContext context, Plan plan, ClusterTopology now, SurveyProgress progress) {
-        return new MoveRisks(StepContext.ask(context, plan, now, RunnerOptions.DEFAULT)).find(now, progress);
+    public static MoveContents of(
+            OperationContext context, Plan plan, ClusterTopology now, MoveMethod method, SurveyProgress progress) {
+        return new MoveRisks(StepContext.ask(context, plan, now, RunnerOptions.DEFAULT.withMethod(method)))
+                .find(now, progress);
     }
 
     /**
@@ -129,11 +132,12 @@ public final class MoveRisks {
      *
      * @param isPaced whether the user has limited the pace, which atomic migration ignores
      */
-    public static List<Risk> withoutScan(OperationContext context, Plan plan, ClusterTopology now, boolean isPaced) {
+    public static List<Risk> withoutScan(
+            OperationContext context, Plan plan, ClusterTopology now, MoveMethod method, boolean isPaced) {
         List<Risk> risks = lockOuts(context.gateway(), plan, now);
         if (plan.moves().stream()
                 .anyMatch(move -> isPaced || now.node(move.target()).isEmpty())) {
-            ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now);
+            ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now, method);
             byServers(plan, capabilities).filter(any -> isPaced).ifPresent(risks::add);
             oneWayToNewcomers(plan, capabilities, now).forEach(risks::add);
         }

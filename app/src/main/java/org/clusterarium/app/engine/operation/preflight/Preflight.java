@@ -20,6 +20,7 @@ import org.clusterarium.model.check.SlotCheck;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.Agreement;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -106,8 +107,8 @@ public final class Preflight {
      *
      * @throws IllegalStateException naming what is missing, and where
      */
-    public static void requireAccess(OperationContext servers, Plan plan, ClusterTopology now) {
-        requireAccess(StepContext.ask(servers, plan, now, RunnerOptions.DEFAULT));
+    public static void requireAccess(OperationContext servers, Plan plan, ClusterTopology now, MoveMethod method) {
+        requireAccess(StepContext.ask(servers, plan, now, RunnerOptions.DEFAULT.withMethod(method)));
     }
 
     /**

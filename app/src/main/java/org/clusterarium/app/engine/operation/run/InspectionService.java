@@ -26,6 +26,7 @@ import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.operation.Inspection;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
@@ -62,7 +63,7 @@ record InspectionService(
 
     @Override
     public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
-        return tasks.submit(() -> MoveRisks.of(context, plan, MergedView.of(views()), progress));
+        return tasks.submit(() -> MoveRisks.of(context, plan, MergedView.of(views()), MoveMethod.KEY_BY_KEY, progress));
     }
 
     @Override

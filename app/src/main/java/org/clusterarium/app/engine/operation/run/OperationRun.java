@@ -22,6 +22,7 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.AtomicMove;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
@@ -121,6 +122,9 @@ public final class OperationRun implements AutoCloseable {
                 pace,
                 listener,
                 System.currentTimeMillis());
+        if (options.method() == MoveMethod.ATOMIC) {
+            run.journalLater(new OperationEvent.Atomic());
+        }
         run.preflightCapabilities = capabilities;
         run.progress.movesWith(capabilities::driver);
         run.slowerMoveRisk = Rights.slowerMoveRisk(asked);
@@ -143,7 +147,7 @@ public final class OperationRun implements AutoCloseable {
                     context,
                     journal,
                     state,
-                    options,
+                    options.withMethod(state.method()),
                     pace.isLimited() ? pace : state.pace(),
                     listener,
                     JournalFile.startedMillis(path));
@@ -240,7 +244,8 @@ public final class OperationRun implements AutoCloseable {
         return nextAttempt(views);
     }
 
-    private Attempt nextAttempt(List<NodeView> views) {
+    private Attempt nextAttempt(List<NodeView> found) {
+        List<NodeView> views = unfinished(MergedView.of(found)).endMovesUnlessPickedUp(found);
         Recovery recovery = recovery(views);
         carriedOut = recovery.steps().stream()
                 .collect(Collectors.toMap(advice -> advice.step().number(), StepAdvice::resumeAs));
@@ -255,7 +260,7 @@ public final class OperationRun implements AutoCloseable {
                 context,
                 plan,
                 now,
-                ServerCapabilities.ask(context, plan, steps, now),
+                ServerCapabilities.ask(context, plan, steps, now, options.method()),
                 unfinished(now).resumeOptions(options));
         Rights.require(
                 next,

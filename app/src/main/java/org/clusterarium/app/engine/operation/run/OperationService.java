@@ -19,6 +19,7 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.Inspection;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
@@ -98,9 +99,9 @@ public final class OperationService implements SessionWork {
     }
 
     @Override
-    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {
+    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method) {
         return tasks.submit(() -> abandonFailed(plan))
-                .thenCompose(next -> startExclusively(() -> startNext(next, pace)));
+                .thenCompose(next -> startExclusively(() -> startNext(next, pace, method)));
     }
 
     /** Abandons a failed operation, as {@link #abandon} does, if the next plan passes the preflight checks. */
@@ -118,7 +119,7 @@ public final class OperationService implements SessionWork {
         return next;
     }
 
-    private OperationProgress startNext(Plan plan, OperationPace pace) throws IOException {
+    private OperationProgress startNext(Plan plan, OperationPace pace, MoveMethod method) throws IOException {
         List<NodeView> views = inspection.views();
         ClusterTopology now = MergedView.of(views);
         journals.requireNoUnfinished(node -> now.node(node).isPresent(), plan.kind());
@@ -131,7 +132,8 @@ public final class OperationService implements SessionWork {
         RunnerOptions options = currentRun()
                 .map(last -> new UnfinishedWork(context.gateway(), last.state(), now)
                         .optionsFor(plan, RunnerOptions.DEFAULT))
-                .orElse(RunnerOptions.DEFAULT);
+                .orElse(RunnerOptions.DEFAULT)
+                .withMethod(method);
         List<Reason> doubts = currentRun()
                 .filter(last -> plan.kind() == PlanKind.UNDO && !plan.moves().isEmpty())
                 .map(last -> last.state().phase() == OperationPhase.CANCELLED

@@ -24,6 +24,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.operation.AtomicMove;
 import org.clusterarium.model.operation.MoveDriver;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
@@ -161,6 +162,22 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                 .filter(move -> task(move).isPresent())
                 .forEach(move -> running.put(move.node(), move));
         return running.values();
+    }
+
+    /**
+     * Ends the atomic migrations that still run, if the operation may go on key by key. Older journals do not tell how their slots moved.
+     *
+     * @return the views afterwards, because a migration may have completed meanwhile
+     * @throws RefusedException if one does not end
+     */
+    List<NodeView> endMovesUnlessPickedUp(List<NodeView> before) {
+        boolean isPickedUp = state.method() == MoveMethod.ATOMIC
+                && now.nodes().stream().allMatch(node -> node.openSlots().isEmpty());
+        Collection<AtomicMove> running = isPickedUp ? List.of() : runningMoves();
+        cancel(running).stream().findFirst().ifPresent(why -> {
+            throw new RefusedException(why);
+        });
+        return running.isEmpty() ? before : views();
     }
 
     /** After a failover, a move goes on between the masters that have replaced its ends. */

@@ -96,7 +96,12 @@ public final class StepContext {
 
     /** Asks the servers what they can do for a whole plan. Blocks, and fails as {@link ServerCapabilities#ask}. */
     public static StepContext ask(OperationContext servers, Plan plan, ClusterTopology now, RunnerOptions options) {
-        return new StepContext(servers, plan, now, ServerCapabilities.ask(servers, plan, plan.steps(), now), options);
+        return new StepContext(
+                servers,
+                plan,
+                now,
+                ServerCapabilities.ask(servers, plan, plan.steps(), now, options.method()),
+                options);
     }
 
     /**

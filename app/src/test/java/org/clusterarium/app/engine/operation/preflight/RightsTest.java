@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
@@ -85,10 +86,11 @@ class RightsTest {
     }
 
     private static void require(Server server, String marks, PlanStep step) {
+        MoveMethod method = server.movesSlots() ? MoveMethod.ATOMIC : MoveMethod.KEY_BY_KEY;
         Plan plan = new Plan(PlanKind.FIX, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of(step));
         OperationContext context =
                 new OperationContext(server, SecretSupplier.NONE, (node, sink) -> 0, Path.of("unused"));
-        Preflight.requireAccess(context, plan, cluster(marks));
+        Preflight.requireAccess(context, plan, cluster(marks), method);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
@@ -115,7 +116,7 @@ class RedisMoveTest {
     private Operations beginSlowly(RemoteSession session) {
         cluster.everywhere("CONFIG", "SET", "rdb-key-save-delay", "20000");
         Operations operations = MovingSlot.operations(session);
-        done(operations.start(MovingSlot.plan(operations, cluster), OperationPace.FULL));
+        done(operations.start(MovingSlot.plan(operations, cluster), OperationPace.FULL, MoveMethod.ATOMIC));
         Await.until("a migration is under way", () -> !tasks(1).isEmpty());
         return operations;
     }

@@ -16,6 +16,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.AtomicMove;
 import org.clusterarium.model.operation.MoveDriver;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
@@ -51,7 +52,7 @@ class ServerMoveTest {
                 RemoteSession session = open(cluster)) {
             Operations operations = operations(session);
             cluster.hold(true);
-            done(operations.start(reshard(operations, cluster), OperationPace.FULL));
+            done(operations.start(reshard(operations, cluster), OperationPace.FULL, MoveMethod.ATOMIC));
             assertThat(now(operations).byServers())
                     .as("known before any key has moved")
                     .isTrue();
@@ -82,7 +83,7 @@ class ServerMoveTest {
                 RemoteSession session = open(cluster)) {
             Operations operations = operations(session);
             cluster.hold(true);
-            done(operations.start(reshard(operations, cluster), OperationPace.FULL));
+            done(operations.start(reshard(operations, cluster), OperationPace.FULL, MoveMethod.ATOMIC));
             Await.until("keys travel", () -> cluster.sends(1));
             operations.pause();
             awaitPhase(operations, OperationPhase.PAUSED);
@@ -115,6 +116,7 @@ class ServerMoveTest {
                     new AtomicMove(driver, operation.steps().getFirst().move().orElseThrow());
             int asked = kind == Kind.REDIS ? 1 : 0;
             try (JournalFile journal = TestOperations.journals(folder).begin(operation)) {
+                journal.append(new OperationEvent.Atomic(), System.currentTimeMillis());
                 journal.append(new OperationEvent.Begun(0), System.currentTimeMillis());
                 send(session, cluster, asked, move.start());
             }
@@ -135,7 +137,7 @@ class ServerMoveTest {
                 RemoteSession session = open(cluster)) {
             Operations operations = operations(session);
             cluster.hold(true);
-            done(operations.start(reshard(operations, cluster), OperationPace.FULL));
+            done(operations.start(reshard(operations, cluster), OperationPace.FULL, MoveMethod.ATOMIC));
             Await.until("keys travel", () -> cluster.sends(1));
             cluster.hold(false);
             cluster.forget(0);
@@ -152,7 +154,7 @@ class ServerMoveTest {
             Operations operations = operations(session);
             String ofTarget = "Ran out of memory (OOM) during slot import";
             cluster.fail(kind == Kind.REDIS ? ofTarget : "Connection lost to target.", ofTarget);
-            done(operations.start(reshard(operations, cluster), OperationPace.FULL));
+            done(operations.start(reshard(operations, cluster), OperationPace.FULL, MoveMethod.ATOMIC));
             Await.until("it has failed", () -> now(operations).state().phase() == OperationPhase.FAILED);
             Reason reason = now(operations).state().reason(0).orElseThrow();
             assertThat(reason.text()).contains(ofTarget);
@@ -173,7 +175,7 @@ class ServerMoveTest {
                 RemoteSession session = open(cluster)) {
             Operations operations = operations(session);
             cluster.fail("Unpaused before migration completed (migration may have succeeded with lost writes)", "");
-            done(operations.start(reshard(operations, cluster), OperationPace.FULL));
+            done(operations.start(reshard(operations, cluster), OperationPace.FULL, MoveMethod.ATOMIC));
             Await.until("it is tried again", () -> cluster.changes(0).size() > 1);
             cluster.fail("", "");
             awaitPhase(operations, OperationPhase.DONE);
@@ -192,7 +194,7 @@ class ServerMoveTest {
                     cluster,
                     0,
                     NodeCommand.of("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "5000", "5001", "NODE", cluster.id(2)));
-            done(operations.start(reshard(operations, cluster), OperationPace.FULL));
+            done(operations.start(reshard(operations, cluster), OperationPace.FULL, MoveMethod.ATOMIC));
             Await.until("keys travel", () -> cluster.sends(1));
             operations.pause();
             Await.until("a pause is wanted", () -> now(operations).state().phase() == OperationPhase.PAUSING);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
@@ -56,7 +57,7 @@ class ValkeyMoveTest {
             Operations operations = MovingSlot.operations(session);
             try (MovingSlot.Writer writer = new MovingSlot.Writer(cluster)) {
                 cluster.send(0, "DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "1");
-                done(operations.start(MovingSlot.plan(operations, cluster), OperationPace.FULL));
+                done(operations.start(MovingSlot.plan(operations, cluster), OperationPace.FULL, MoveMethod.ATOMIC));
                 Await.until("a migration is under way", () -> migrations(cluster) == 1);
                 operations.pause();
                 awaitPhase(operations, OperationPhase.PAUSED);
