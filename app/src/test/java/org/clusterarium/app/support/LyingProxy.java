@@ -23,14 +23,22 @@ import org.clusterarium.model.topology.NodeAddress;
 /** Stands in front of real servers. It answers OK to some commands and drops them, or changes replies. */
 public final class LyingProxy implements AutoCloseable {
     /** The server answers it with OK, in the right place among the other replies. */
-    private static final byte[] SAY_OK = NodeCommand.of("PING", "OK").encoded();
+    private static final NodeCommand SAY_OK = NodeCommand.of("PING", "OK");
 
     private final Queue<AutoCloseable> sockets = new ConcurrentLinkedQueue<>();
     private final AtomicInteger dropped = new AtomicInteger();
     private final Pattern drops;
 
+    private final UnaryOperator<NodeCommand> substitute;
+
     /** @param drops matches the beginning of commands, with blanks between their words */
     public LyingProxy(String drops) {
+        this(drops, dropped -> SAY_OK);
+    }
+
+    /** @param substitute gives the command that the server gets instead of a dropped one */
+    public LyingProxy(String drops, UnaryOperator<NodeCommand> substitute) {
+        this.substitute = substitute;
         this.drops = Pattern.compile(drops, Pattern.CASE_INSENSITIVE);
     }
 
@@ -82,11 +90,8 @@ public final class LyingProxy implements AutoCloseable {
                 String words = read.items().stream().map(NodeReply::exact).collect(Collectors.joining(" "));
                 boolean isDropped = drops.matcher(words).lookingAt();
                 dropped.addAndGet(isDropped ? 1 : 0);
-                to.getOutputStream()
-                        .write(
-                                isDropped
-                                        ? SAY_OK
-                                        : NodeCommand.ofBytes(read.texts()).encoded());
+                NodeCommand command = NodeCommand.ofBytes(read.texts());
+                to.getOutputStream().write((isDropped ? substitute.apply(command) : command).encoded());
             }
         }
     }

@@ -41,6 +41,7 @@ public final class CommandPolicy {
             Map.entry("HSTRLEN", ANY),
             // DRYRUN only tells whether a user might do something (acl.c, aclCommand)
             Map.entry("ACL", Set.of("CAT", "DRYRUN", "GENPASS", "GETUSER", "LIST", "LOG", "USERS", "WHOAMI")),
+            Map.entry("BLESS", Set.of("SCAN")),
             Map.entry("COMMAND", Set.of("", "COUNT", "DOCS", "GETKEYS", "GETKEYSANDFLAGS", "INFO", "LIST")),
             Map.entry("COMMANDLOG", Set.of("GET", "LEN")),
             Map.entry("CONFIG", Set.of("GET")),
@@ -189,7 +190,7 @@ public final class CommandPolicy {
 
     /** Read-only commands whose reply size depends on what clients do. */
     private static final Set<String> GROWING =
-            Set.of("CLUSTER GETKEYSINSLOT", "SCAN", "CLIENT LIST", "FUNCTION LIST", "FUNCTION DUMP");
+            Set.of("CLUSTER GETKEYSINSLOT", "SCAN", "BLESS SCAN", "CLIENT LIST", "FUNCTION LIST", "FUNCTION DUMP");
 
     private CommandPolicy() {}
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
@@ -80,9 +81,20 @@ public record Verification(Outcome outcome, Reason what) {
         return outcome == Outcome.UNVERIFIED
                 && (doubtsKeys()
                         || what.what() == MoveObstacle.KEYS_UNCONFIRMED
+                        || isOfDefect()
                         || what.what() == PlanObstacle.FOREIGN_SUCCESSOR
                         || what.what() == PlanObstacle.SOURCE_REPLACED
                         || what.what() == PlanObstacle.SERVED_HALF_MOVED);
+    }
+
+    private boolean isOfDefect() {
+        return switch (what.what()) {
+            case AtomicObstacle.CHECK_MSETEX_COUNTED,
+                    AtomicObstacle.CHECK_MSETEX_UNKNOWN,
+                    AtomicObstacle.CHECK_BLESS_DROPPED,
+                    AtomicObstacle.CHECK_BLESS_UNKNOWN -> true;
+            default -> false;
+        };
     }
 
     /** Returns a marker that this check was repeated, so that the new result replaces this one. */

@@ -12,6 +12,7 @@ import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -108,13 +109,28 @@ public sealed interface Risk {
     @Rated(Level.LOW)
     record ByServers(SlotSet slots) implements Risk {}
 
+    /**
+     * A known defect of the atomic migration that the user has chosen.
+     *
+     * @param version of a source or target, such as {@code Valkey 9.1.2}
+     * @param fixedIn the next version without the defect; empty if there is none
+     */
+    @WireName("AtomicDefect")
+    @Rated(Level.MEDIUM)
+    record AtomicDefect(String version, Reason effect, String fixedIn) implements Risk {}
+
+    /** A key of this source would block it for more than a second, and atomic migration could move that key instead. */
+    @WireName("AtomicProposed")
+    @Rated(Level.LOW)
+    record AtomicProposed(NodeId source) implements Risk {}
+
     /** Outside a cluster, each change of role is saved with CONFIG REWRITE. That also saves all other running settings. */
     @WireName("RolesSaved")
     @Rated(Level.LOW)
     record RolesSaved() implements Risk {}
 
     /**
-     * Source and target have function libraries with the same names but different code, which the servers would replace if they moved the slots by themselves.
+     * Source and target have function libraries with the same names but different code. Moved keys then meet the code of the target.
      *
      * @param libraries their names
      */

@@ -190,6 +190,8 @@ public final class PlanWords {
                         quantities.duration(big.millis()));
             case Risk.KeysUnseen(var seen, var all) -> of(quantities.brief(seen), quantities.brief(all));
             case Risk.ByServers(var slots) -> of(slots);
+            case Risk.AtomicDefect(var version, var effect, var fixedIn) -> of(version, effect, fixedIn);
+            case Risk.AtomicProposed(var source) -> of(source);
             case Risk.RolesSaved() -> of();
             case Risk.FunctionsDiffer(var source, var target, var libraries) -> of(source, target, libraries);
             case Risk.SlowerMethod(var grant) -> of(grant);
@@ -263,6 +265,7 @@ public final class PlanWords {
             case Risk.RollbackEnds closes -> closes.newVersion().isEmpty() ? ".any" : "";
             case Risk.DuringMaintenance away -> away.isOneByOne() ? ".each" : "";
             case Risk.Setting set -> set.effect() == SettingEffect.NOT_EXAMINED ? "" : "." + set.effect();
+            case Risk.AtomicDefect defect -> defect.fixedIn().isEmpty() ? "" : ".fixed";
             case Risk.Lag lag -> lag.waits() ? ".waits" : ".lost";
             case Risk.Memory memory -> memory.guess() ? ".guess" : "";
             case Risk.FullSync copy -> copy.bytes() > 0 ? "" : ".whole";

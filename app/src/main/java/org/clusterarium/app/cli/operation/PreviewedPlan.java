@@ -97,8 +97,7 @@ public record PreviewedPlan(
 
     /** Returns a copy with the risks that need no scan of keys. Used when the user skips the preview. */
     PreviewedPlan withoutScan(OperationContext context) {
-        return withFound(
-                () -> MoveContents.ofRisks(MoveRisks.withoutScan(context, plan, topology(), method, pace.isLimited())));
+        return withFound(() -> MoveContents.ofRisks(MoveRisks.withoutScan(context, plan, topology(), method)));
     }
 
     private PreviewedPlan withFound(Supplier<MoveContents> search) {

@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.monitor.survey.KeyFormat;
 import org.clusterarium.app.engine.operation.NodeRoutes.PeerPorts;
-import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.operation.MigrateCommand.BigKeys;
@@ -23,8 +21,6 @@ import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationState.MoveConcurrency;
-import org.clusterarium.model.operation.ServerTask;
-import org.clusterarium.model.parse.AclEntry;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion.Product;
@@ -38,7 +34,6 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SlotSet;
 
 /**
  * What the servers involved in slot moves support, found out by querying them. Version numbers are used only for what cannot be queried: known bugs
@@ -72,8 +67,6 @@ public final class ServerCapabilities {
     private final Set<Route> relayRoutes;
     private final PeerPorts ports;
     private final MoveMethod method;
-    /** Per target, the slots that must not use atomic migration: it has failed for them, the target's replicas are too old, or a source lacks rights there. */
-    private final Map<NodeId, SlotSet> nonAtomicSlots = new TreeMap<>();
 
     private ServerCapabilities(
             Map<NodeId, ServerFeatures> features,
@@ -141,12 +134,10 @@ public final class ServerCapabilities {
                 method);
         TargetReplicas replicas = new TargetReplicas(
                 context.gateway(), now, routes.stream().map(Route::target).toList());
-        if (method == MoveMethod.ATOMIC) {
-            asked.findNonAtomicSlots(context.gateway(), addresses, routes, replicas);
-        }
         TransferChecks checks = new TransferChecks(asked, context.gateway(), addresses, now);
         steps.forEach(step -> checks.requireFeasible(step, asked.ports));
         routes.forEach(route -> checks.requireKeys(route, plan.kind(), replicas));
+        checks.requireSafeMethod(steps, plan.kind(), replicas);
         fullSyncs.forEach(checks::requireFullSync);
         // keep only the routes that can be relayed; this changes the result, which holds the key set of this map
         relays.entrySet()
@@ -155,43 +146,6 @@ public final class ServerCapabilities {
                                 now.node(route.getKey().source()),
                                 asked.of(route.getKey().source())));
         return asked;
-    }
-
-    private void findNonAtomicSlots(
-            ClusterGateway gateway, NodeRoutes addresses, Set<Route> routes, TargetReplicas replicas) {
-        for (Route route : routes) {
-            if (!migrationCommands(route.target()).contains("MIGRATESLOTS")) {
-                continue;
-            }
-            if (replicas.lackSlotMigration(route.target()) || mayRefuseImport(gateway, addresses, route)) {
-                nonAtomicSlots.put(route.target(), SlotSet.ALL);
-            } else {
-                nonAtomicSlots.computeIfAbsent(
-                        route.target(), target -> failedImports(gateway, addresses.addressOf(target)));
-            }
-        }
-    }
-
-    /** The target of CLUSTER MIGRATESLOTS runs all writes as the {@code masteruser} of the source. Such a user usually has only the rights of a replica. */
-    private static boolean mayRefuseImport(ClusterGateway gateway, NodeRoutes addresses, Route route) {
-        NodeReply setting =
-                gateway.ask(addresses.addressOf(route.source()), NodeCommand.of("CONFIG", "GET", "masteruser"));
-        String user = ServerQuery.settings(List.of(setting)).getOrDefault("masteruser", "");
-        return !user.isEmpty()
-                && AclEntry.allOf(gateway.ask(addresses.addressOf(route.target()), NodeCommand.of("ACL", "LIST")))
-                        .stream()
-                        .noneMatch(entry -> entry.name().equals(user) && entry.isUnrestricted());
-    }
-
-    /** Slots that a server could not take by CLUSTER MIGRATESLOTS: see {@link ServerTask#isUnreadable}. */
-    private static SlotSet failedImports(ClusterGateway gateway, NodeAddress target) {
-        return SlotSet.union(ServerQuery.send(gateway, target, List.of(NodeCommand.of("CLUSTER", "GETSLOTMIGRATIONS")))
-                .toCompletableFuture()
-                .join()
-                .stream()
-                .flatMap(reply -> ServerTask.list(reply).stream())
-                .filter(ServerTask::isUnreadable)
-                .map(ServerTask::slots));
     }
 
     /** The addresses of all servers that send or receive keys. */
@@ -258,29 +212,20 @@ public final class ServerCapabilities {
         return of(node).format();
     }
 
-    /**
-     * Chooses how to move slots between two nodes. SETSLOT and MIGRATE replace atomic migration if an end has open slots, because servers refuse it then.
-     * They also replace it if the target could evict its own keys or lose function libraries, or if it has failed for these slots before.
-     */
+    /** The commands that move these slots. Servers refuse atomic migration while an end has open slots, so a resume or a repair then goes key by key. */
     public MoveDriver driver(SlotMove move) {
-        return method == MoveMethod.KEY_BY_KEY
-                        || withOpenSlots.contains(move.source())
-                        || withOpenSlots.contains(move.target())
-                        || mightBeEmptied(move)
-                        || !nonAtomicSlots
-                                .getOrDefault(move.target(), SlotSet.EMPTY)
-                                .and(move.slots())
-                                .isEmpty()
-                        || !replacedFunctions(move).isEmpty()
-                ? MoveDriver.SETSLOT
-                : MoveDriver.choose(migrationCommands(move.source()), migrationCommands(move.target()));
+        return wantsAtomic(move) ? ends(move).atomicDriver() : MoveDriver.SETSLOT;
     }
 
-    private boolean mightBeEmptied(SlotMove move) {
-        ServerFeatures target = of(move.target());
-        return target.evicts()
-                && of(move.source()).usedBytes() > target.roomBytes()
-                && target.version().filter(KnownDefect.TARGET_EMPTIED::affects).isPresent();
+    boolean wantsAtomic(SlotMove move) {
+        return method == MoveMethod.ATOMIC
+                && !withOpenSlots.contains(move.source())
+                && !withOpenSlots.contains(move.target());
+    }
+
+    /** What both ends of a move have reported. */
+    public MoveEnds ends(SlotMove move) {
+        return new MoveEnds(move, of(move.source()), of(move.target()));
     }
 
     /** Whether the node evicts keys when its memory is full. */
@@ -311,19 +256,6 @@ public final class ServerCapabilities {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Function libraries of the target that atomic migration would overwrite with those of the source. */
-    public List<String> replacedFunctions(SlotMove move) {
-        ServerFeatures target = of(move.target());
-        Map<String, String> ofSource = of(move.source()).functions();
-        return target.version().filter(KnownDefect.FUNCTIONS_REPLACED::affects).isEmpty()
-                ? List.of()
-                : target.functions().entrySet().stream()
-                        .filter(library ->
-                                !library.getValue().equals(ofSource.getOrDefault(library.getKey(), library.getValue())))
-                        .map(Map.Entry::getKey)
-                        .toList();
-    }
-
     /**
      * Refuses if the arriving keys would fill the target or make it evict keys.
      *
@@ -338,10 +270,6 @@ public final class ServerCapabilities {
                     server.roomBytes() >> 20,
                     Math.max(1, arrivingBytes >> 20));
         }
-    }
-
-    private Set<String> migrationCommands(NodeId node) {
-        return of(node).migrations();
     }
 
     /** Whether slots with few keys should be relayed through this process instead of sent by MIGRATE. */

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation;
 
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,8 @@ import org.clusterarium.model.preview.MoveRates;
 /**
  * The features, memory and settings that one server reports.
  *
- * @param migrations CLUSTER subcommands for atomic slot migration, without those that a known defect rules out
+ * @param migrations CLUSTER subcommands for atomic slot migration
+ * @param traits what it has shown that matters for the defects of slot moves
  * @param functions the code of its function libraries by name; empty if not reported
  * @param databases number of databases; 1 in cluster mode, except with {@code cluster-databases} of Valkey 9; the number in use if not reported
  * @param filled highest database number in use, plus 1
@@ -40,6 +42,7 @@ import org.clusterarium.model.preview.MoveRates;
 public record ServerFeatures(
         KeyFormat format,
         Set<String> migrations,
+        Set<Trait> traits,
         Map<String, String> functions,
         int databases,
         int filled,
@@ -52,12 +55,26 @@ public record ServerFeatures(
         Set<WriteObstacle> refusals,
         String runId,
         Optional<String> replicationId) {
+    /** What a server is used for, or how it is set up. */
+    enum Trait {
+        RUNS_MSETEX,
+        /** Its command statistics show both, so scripts may run inside transactions. */
+        RUNS_SCRIPTS_AND_TRANSACTIONS,
+        /** It has {@code min-replicas-to-write}. */
+        NEEDS_REPLICAS,
+        LACKS_COPY_COMMAND
+    }
+
+    /** Asks how often each command has run. */
+    public static final NodeCommand COMMAND_COUNTS = NodeCommand.of("INFO", "commandstats");
+
     /** Lists the function libraries; {@link #libraries} parses the reply. */
     public static final NodeCommand LIBRARIES = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
 
     /** The features assumed for a server that refuses the queries or was not asked. */
     static final ServerFeatures UNKNOWN = new ServerFeatures(
             KeyFormat.UNKNOWN,
+            Set.of(),
             Set.of(),
             Map.of(),
             1,
@@ -84,7 +101,7 @@ public record ServerFeatures(
                             NodeCommand.of("CONFIG", "GET", "cluster-databases"),
                             NodeCommand.of("CONFIG", "GET", "cluster-node-timeout"),
                             NodeCommand.of("CONFIG", "GET", "databases"),
-                            NodeCommand.of("INFO", "commandstats"),
+                            COMMAND_COUNTS,
                             LIBRARIES,
                             KeyFormat.QUESTION,
                             NodeCommand.of(
@@ -107,20 +124,11 @@ public record ServerFeatures(
         boolean isStandalone = info.number("cluster_enabled").orElse(1) == 0;
         NodeReply databasesReply = replies.get(isStandalone ? 4 : 2);
         int databases = (int) Math.max(usedDatabases, databasesReply.parameter().orElse(1L));
-        Optional<ReportedVersion> version = ReportedVersion.of(info);
-        boolean mixesDatabases = databases > 1
-                && version.filter(KnownDefect.DATABASES_MIXED::affects).isPresent();
-        InfoReply commandStats = InfoReply.of(replies.get(5));
-        boolean mayLoseWrites = runsScriptsInTransactions(commandStats)
-                        && version.filter(KnownDefect.TRANSACTIONS_TORN::affects)
-                                .isPresent()
-                || commandStats.text("cmdstat_msetex").isPresent()
-                        && version.filter(KnownDefect.MSETEX_LOST::affects).isPresent();
+        Map<String, String> settings = ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()));
         return new ServerFeatures(
                 KeyFormat.of(info, replies.get(7)),
-                mixesDatabases || mayLoseWrites || lacksCopyCommand(replies.get(8))
-                        ? Set.of()
-                        : MasterProbes.slotMoveCommands(replies.get(0)),
+                MasterProbes.slotMoveCommands(replies.get(0)),
+                traits(InfoReply.of(replies.get(5)), replies.get(8), settings),
                 libraries(replies.get(6)),
                 databases,
                 usedDatabases,
@@ -132,11 +140,35 @@ public record ServerFeatures(
                         .isPresent(),
                 keys.values().stream().mapToLong(Long::longValue).sum(),
                 replies.get(3).parameter().orElse(Long.MAX_VALUE),
-                WriteCheck.refusals(
-                        ServerState.of(NodeInfo.of(info), false),
-                        ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()))),
+                WriteCheck.refusals(ServerState.of(NodeInfo.of(info), false), settings),
                 info.text("run_id").orElse(""),
                 info.text("master_replid"));
+    }
+
+    private static Set<Trait> traits(InfoReply commandStats, NodeReply copyCommands, Map<String, String> settings) {
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        if (countsMsetex(commandStats)) {
+            traits.add(Trait.RUNS_MSETEX);
+        }
+        if (runsScriptsInTransactions(commandStats)) {
+            traits.add(Trait.RUNS_SCRIPTS_AND_TRANSACTIONS);
+        }
+        if (WriteCheck.wantedReplicas(settings) > 0) {
+            traits.add(Trait.NEEDS_REPLICAS);
+        }
+        if (lacksCopyCommand(copyCommands)) {
+            traits.add(Trait.LACKS_COPY_COMMAND);
+        }
+        return traits;
+    }
+
+    /** Whether the reply to {@link #COMMAND_COUNTS} shows a run of MSETEX. A call that an ACL has rejected writes nothing, and does not count. */
+    public static boolean countsMsetex(InfoReply commandStats) {
+        return commandStats.part("cmdstat_msetex", "calls").orElse(0) > 0;
+    }
+
+    boolean has(KnownDefect defect) {
+        return version().filter(defect::affects).isPresent();
     }
 
     private static boolean lacksCopyCommand(NodeReply described) {

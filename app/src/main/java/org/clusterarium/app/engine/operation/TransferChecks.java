@@ -1,6 +1,8 @@
 package org.clusterarium.app.engine.operation;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -9,11 +11,18 @@ import org.clusterarium.app.engine.monitor.survey.MasterProbes;
 import org.clusterarium.app.engine.operation.NodeRoutes.PeerPorts;
 import org.clusterarium.app.engine.operation.ServerCapabilities.Route;
 import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.operation.MoveDriver;
+import org.clusterarium.model.parse.AclEntry;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
+import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -58,6 +67,51 @@ final class TransferChecks {
             KeyFormat.require(gateway, keys.source(), masters);
             masters.forEach(master -> ports.between(keys.source(), master));
         }
+    }
+
+    /** Refuses moves that would meet a known defect, and an atomic migration that the servers cannot do. */
+    void requireSafeMethod(List<PlanStep> steps, PlanKind kind, TargetReplicas replicas) {
+        Set<Route> seen = new HashSet<>();
+        for (PlanStep step : steps) {
+            if (step instanceof PlanStep.MoveSlots(SlotMove move)
+                    && seen.add(new Route(move.source(), move.target()))) {
+                // a slot that stays open loses more writes than one that is closed, so a repair goes on
+                Optional<Reason> refusal = servers.ends(move)
+                        .obstacleToAnyMove()
+                        .filter(any -> kind != PlanKind.FIX)
+                        .or(() -> atomicObstacle(move, replicas)
+                                .map(why -> Reason.of(AtomicObstacle.ATOMIC_REFUSED, why)));
+                if (refusal.isPresent()) {
+                    throw new RefusedException(refusal.get());
+                }
+            }
+        }
+    }
+
+    private Optional<Reason> atomicObstacle(SlotMove move, TargetReplicas replicas) {
+        if (!servers.wantsAtomic(move)) {
+            return Optional.empty();
+        }
+        Optional<Reason> reported = servers.ends(move).atomicObstacle();
+        if (reported.isPresent() || servers.driver(move) != MoveDriver.MIGRATESLOTS) {
+            return reported;
+        } else if (replicas.lackSlotMigration(move.target())) {
+            return Optional.of(Reason.of(AtomicObstacle.REPLICA_CANNOT_IMPORT, move.target()));
+        }
+        return mayRefuseImport(move)
+                ? Optional.of(Reason.of(AtomicObstacle.MASTERUSER_CANNOT_IMPORT, move.source(), move.target()))
+                : Optional.empty();
+    }
+
+    /** The target of CLUSTER MIGRATESLOTS runs all writes as the {@code masteruser} of the source. Such a user usually has only the rights of a replica. */
+    private boolean mayRefuseImport(SlotMove move) {
+        NodeReply setting =
+                gateway.ask(addresses.addressOf(move.source()), NodeCommand.of("CONFIG", "GET", "masteruser"));
+        String user = ServerQuery.settings(List.of(setting)).getOrDefault("masteruser", "");
+        return !user.isEmpty()
+                && AclEntry.allOf(gateway.ask(addresses.addressOf(move.target()), NodeCommand.of("ACL", "LIST")))
+                        .stream()
+                        .noneMatch(entry -> entry.name().equals(user) && entry.isUnrestricted());
     }
 
     /** Refuses if the target counts keys that none of its slots shows. Atomic migration would delete them, and a client may have written them. */

@@ -51,9 +51,10 @@ class ServerQuirksTest {
             assertThat(commands.execute(
                             "cluster", "reshard", target, "--to", target, "--slot-ranges", slot, "--atomic", "--yes"))
                     .isEqualTo(1);
-            assertThat(commands.said()).contains("If you continue, these slots move key by key");
+            assertThat(commands.said()).contains("These slots can only move key by key");
 
-            succeed("cluster", "resume", target);
+            succeed("cluster", "resume", target, "--leave");
+            succeed("cluster", "reshard", target, "--to", target, "--slot-ranges", slot, "--yes");
             assertThat(cluster.send(0, "HGET", "fields", "north").text()).contains("5");
         }
     }

@@ -130,6 +130,10 @@ class ServersOfTodayTest {
             cluster.everywhere("CONFIG", "SET", "masteruser", "copier", "masterauth", "sesame");
             cluster.send(1, "SET", "key", "in slot 12539");
             String first = cluster.addresses().get(0).hostAndPort();
+            assertThat(commands.execute(
+                            "cluster", "reshard", first, "--slot-ranges", "12539", "--to", first, "--atomic", "--yes"))
+                    .isOne();
+            assertThat(commands.err()).contains("masteruser", "without --atomic");
 
             assertThat(commands.execute("cluster", "reshard", first, "--slot-ranges", "12539", "--to", first, "--yes"))
                     .as(commands.said())

@@ -6,6 +6,10 @@ import java.util.Collections;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MoveDriver;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 
 /** What follows from the answers of servers, as Valkey 9.1.2 and others give them. */
@@ -37,42 +41,62 @@ class ServerFeaturesTest {
                 value.isEmpty() ? List.of() : List.of(NodeReply.Text.of(name), NodeReply.Text.of(value)));
     }
 
-    private static MoveDriver driver(ServerFeatures one, ServerFeatures other) {
-        return MoveDriver.choose(one.migrations(), other.migrations());
+    private static MoveEnds ends(ServerFeatures source, ServerFeatures target) {
+        return new MoveEnds(
+                new SlotMove(new NodeId("a".repeat(40)), new NodeId("b".repeat(40)), SlotSet.ALL), source, target);
+    }
+
+    /** Empty if atomic migration is not refused. */
+    private static String refusal(ServerFeatures source, ServerFeatures target) {
+        return ends(source, target).atomicObstacle().map(Reason::text).orElse("");
     }
 
     @Test
-    void valkeyWithSeveralDatabasesAlwaysMovesKeysOneByOne() {
+    void severalDatabasesRuleOutAtomicMigrationUntilValkeyHasTheFix() {
         ServerFeatures one = asked(VALKEY + KEYS, "1");
-        assertThat(driver(one, one)).isEqualTo(MoveDriver.MIGRATESLOTS);
+        assertThat(ends(one, one).atomicDriver()).isEqualTo(MoveDriver.MIGRATESLOTS);
+        assertThat(refusal(one, one)).isEmpty();
+
         ServerFeatures several = asked(VALKEY + KEYS, "16");
-        assertThat(driver(several, several)).isEqualTo(MoveDriver.SETSLOT);
         assertThat(several.databases()).isEqualTo(16);
-        assertThat(driver(several, one)).isEqualTo(MoveDriver.SETSLOT);
+        assertThat(refusal(several, one)).contains("several databases", "Valkey 9.1.2", "the wrong database");
+
         ServerFeatures silent = asked(VALKEY + KEYS + "db3:keys=1,expires=0,avg_ttl=0\r\n", "");
         assertThat(silent.tells()).isTrue();
         assertThat(silent.databases()).as("in use").isEqualTo(4);
-        assertThat(driver(silent, silent)).isEqualTo(MoveDriver.SETSLOT);
+        assertThat(refusal(silent, silent)).contains("several databases");
+
+        ServerFeatures fixed = asked(VALKEY.replace("9.1.2", "9.1.3") + KEYS, "16");
+        assertThat(refusal(fixed, fixed)).isEmpty();
     }
 
     @Test
-    void redisMovesKeysOneByOneWhereMsetexIsUsed() {
+    void msetexRulesOutAtomicMigrationOnRedisAndBothMethodsOnValkey() {
         String info = "redis_version:8.6.3\r\n" + KEYS;
+        String msetex = "cmdstat_msetex:calls=3,usec=9\r\n";
         ServerFeatures usual = asked(info, "1", "cmdstat_mset:calls=3,usec=9\r\n");
-        assertThat(driver(usual, usual)).isNotEqualTo(MoveDriver.SETSLOT);
-        ServerFeatures risky = asked(info, "1", "cmdstat_msetex:calls=3,usec=9\r\n");
-        assertThat(driver(risky, usual)).isEqualTo(MoveDriver.SETSLOT);
+        ServerFeatures risky = asked(info, "1", msetex);
+        assertThat(refusal(usual, usual)).isEmpty();
+        assertThat(refusal(risky, usual)).contains("has run MSETEX", "Redis 8.6.3");
+        assertThat(ends(risky, usual).obstacleToAnyMove()).isEmpty();
+
+        ServerFeatures valkey = asked(VALKEY, "1", msetex);
+        assertThat(ends(valkey, valkey).obstacleToAnyMove().orElseThrow().text())
+                .contains("Upgrade to Valkey 9.1.5");
+        ServerFeatures forbidden = asked(VALKEY, "1", "cmdstat_msetex:calls=0,usec=0,rejected_calls=3\r\n");
+        ServerFeatures fixed = asked(VALKEY.replace("9.1.2", "9.1.5"), "1", msetex);
+        assertThat(ends(forbidden, fixed).obstacleToAnyMove()).isEmpty();
     }
 
     @Test
-    void valkeyMovesKeysOneByOneWhereScriptsRunInTransactions() {
+    void scriptsAndTransactionsRuleOutAtomicMigrationOnValkey() {
         String exec = "cmdstat_exec:calls=3,usec=9\r\n";
         String eval = "cmdstat_eval:calls=3,usec=9\r\n";
         ServerFeatures calm = asked(VALKEY + KEYS, "1", exec);
         ServerFeatures risky = asked(VALKEY + KEYS, "1", exec + eval);
-        assertThat(driver(calm, calm)).isEqualTo(MoveDriver.MIGRATESLOTS);
-        assertThat(driver(calm, risky)).isEqualTo(MoveDriver.SETSLOT);
-        assertThat(driver(risky, calm)).isEqualTo(MoveDriver.SETSLOT);
+        assertThat(refusal(calm, calm)).isEmpty();
+        assertThat(refusal(calm, risky)).contains("scripts and transactions");
+        assertThat(refusal(risky, calm)).contains("scripts and transactions");
     }
 
     @Test

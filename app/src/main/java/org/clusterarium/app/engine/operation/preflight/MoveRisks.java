@@ -51,6 +51,9 @@ public final class MoveRisks {
     private static final long MAX_KEYS_IF_NO_STALL = 10_000;
     /** Keys sampled per slot where only the size of the slots matters. */
     private static final long KEYS_PER_SLOT = 3;
+    /** For a key that blocks its servers longer than this, the plan proposes atomic migration. */
+    private static final long LONG_BLOCK_MILLIS = 1_000;
+
     /** More big keys than this are not named one by one. */
     private static final int MAX_NAMED = 20;
     /** How much longer a slot takes where masters wait for their replicas, as seen of Valkey 8.1 and 9.1 on two cores. */
@@ -129,16 +132,14 @@ public final class MoveRisks {
 
     /**
      * Returns the risks that need no scan of keys, for callers that skip {@link #of}. Asks the servers only if there can be one.
-     *
-     * @param isPaced whether the user has limited the pace, which atomic migration ignores
      */
-    public static List<Risk> withoutScan(
-            OperationContext context, Plan plan, ClusterTopology now, MoveMethod method, boolean isPaced) {
+    public static List<Risk> withoutScan(OperationContext context, Plan plan, ClusterTopology now, MoveMethod method) {
         List<Risk> risks = lockOuts(context.gateway(), plan, now);
         if (plan.moves().stream()
-                .anyMatch(move -> isPaced || now.node(move.target()).isEmpty())) {
+                .anyMatch(move ->
+                        method == MoveMethod.ATOMIC || now.node(move.target()).isEmpty())) {
             ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now, method);
-            byServers(plan, capabilities).filter(any -> isPaced).ifPresent(risks::add);
+            risks.addAll(ofAtomicMigration(plan, capabilities));
             oneWayToNewcomers(plan, capabilities, now).forEach(risks::add);
         }
         return risks;
@@ -152,20 +153,31 @@ public final class MoveRisks {
                 .distinct();
     }
 
-    private static Optional<Risk> byServers(Plan plan, ServerCapabilities capabilities) {
-        SlotSet slots = SlotSet.union(plan.moves().stream()
+    /** Names the slots that the servers move themselves, and the known defects of their versions. */
+    private static List<Risk> ofAtomicMigration(Plan plan, ServerCapabilities capabilities) {
+        List<SlotMove> moves = plan.moves().stream()
                 .filter(move -> capabilities.driver(move).isAtomic())
-                .map(SlotMove::slots));
-        return slots.isEmpty() ? Optional.empty() : Optional.of(new Risk.ByServers(slots));
+                .toList();
+        return moves.isEmpty()
+                ? List.of()
+                : Stream.concat(
+                                Stream.of(new Risk.ByServers(
+                                        SlotSet.union(moves.stream().map(SlotMove::slots)))),
+                                moves.stream()
+                                        .flatMap(move -> capabilities.ends(move).atomicDefects().stream())
+                                        .distinct())
+                        .toList();
     }
 
     private MoveContents find(ClusterTopology now, SurveyProgress progress) {
         Preflight.requireSameBus(context);
-        byServers(plan, capabilities).ifPresent(risks::add);
+        risks.addAll(ofAtomicMigration(plan, capabilities));
         plan.moves().stream()
-                .filter(move -> !capabilities.replacedFunctions(move).isEmpty())
+                .filter(move -> !capabilities.ends(move).differingLibraries().isEmpty())
                 .map(move -> new Risk.FunctionsDiffer(
-                        move.source(), move.target(), String.join(", ", capabilities.replacedFunctions(move))))
+                        move.source(),
+                        move.target(),
+                        String.join(", ", capabilities.ends(move).differingLibraries())))
                 .distinct()
                 .forEach(risks::add);
         oneWayToNewcomers(plan, capabilities, now).forEach(risks::add);
@@ -293,5 +305,14 @@ public final class MoveRisks {
                 .limit(MAX_NAMED)
                 .forEach(one -> risks.add(new Risk.BigKey(
                         source, one.place().slot(), one.name(), one.bytes(), one.millis(), one.millis() >= timeout)));
+        boolean atomicHelps = plan.moves().stream()
+                .filter(move -> move.source().equals(source) && usesMigrate(move))
+                .filter(move -> heavy.stream()
+                        .anyMatch(one -> one.millis() > LONG_BLOCK_MILLIS
+                                && move.slots().contains(one.place().slot())))
+                .anyMatch(move -> capabilities.ends(move).atomicObstacle().isEmpty());
+        if (atomicHelps) {
+            risks.add(new Risk.AtomicProposed(source));
+        }
     }
 }

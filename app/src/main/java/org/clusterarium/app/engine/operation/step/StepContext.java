@@ -71,6 +71,9 @@ public final class StepContext {
 
     final TargetWatch targets;
 
+    /** Sources whose BLESS marks a step has doubted already: see {@link DefectWatch}. */
+    final Set<NodeId> withDoubtedMarks = new TreeSet<>();
+
     /** Brand-new nodes, which no node can have banned by CLUSTER FORGET. */
     final Set<NodeId> fresh = new TreeSet<>();
 

@@ -141,7 +141,8 @@ final class VerifiedMoveStep implements Step {
                 io.sleep(Duration.ofNanos(waitNanos));
             } else {
                 SlotSet part = context.throttle().takeSlots(left, now);
-                moveAndCheck(io, part);
+                new DefectWatch(io, new SlotMove(move.source(), move.target(), part))
+                        .around(() -> moveAndCheck(io, part));
                 left = left.minus(part);
             }
         }

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation.run;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.app.engine.operation.run.TestOperations.done;
 
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,8 @@ import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.health.Monitor;
+import org.clusterarium.model.operation.MoveMethod;
+import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.ReshardPlanner;
@@ -39,6 +42,12 @@ final class MovingSlot {
         return ReshardPlanner.plan(
                 done(operations.inspection().survey(Set.of())).picture(),
                 new ReshardRequest.Chosen(target, SlotSet.ofSlots(List.of(NUMBER))));
+    }
+
+    static void assertAtomicIsRefused(Operations operations, TestDeployment cluster, String defect) {
+        Plan plan = plan(operations, cluster);
+        assertThatThrownBy(() -> done(operations.start(plan, OperationPace.FULL, MoveMethod.ATOMIC)))
+                .hasMessageContaining(defect);
     }
 
     /** Writes new keys to the first master as long as it takes them. */

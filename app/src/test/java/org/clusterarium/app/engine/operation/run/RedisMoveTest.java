@@ -98,6 +98,7 @@ class RedisMoveTest {
         load(1, "return 2");
         try (RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
             Operations operations = MovingSlot.operations(session);
+            MovingSlot.assertAtomicIsRefused(operations, cluster, "replace those of the target");
             TestOperations.run(operations, MovingSlot.plan(operations, cluster));
         }
         assertThat(tasks(1)).isEmpty();

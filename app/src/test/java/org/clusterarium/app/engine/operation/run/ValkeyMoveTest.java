@@ -4,15 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.app.engine.operation.run.TestOperations.awaitPhase;
 import static org.clusterarium.app.engine.operation.run.TestOperations.done;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.AtomicMove;
+import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.MoveMethod;
+import org.clusterarium.model.operation.Operation;
+import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.operation.ServerTask;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
@@ -37,6 +44,7 @@ class ValkeyMoveTest {
             }
             Operations operations = MovingSlot.operations(session);
             try (MovingSlot.Writer writer = new MovingSlot.Writer(cluster)) {
+                MovingSlot.assertAtomicIsRefused(operations, cluster, "the wrong database");
                 TestOperations.run(operations, MovingSlot.plan(operations, cluster));
                 writer.close();
                 assertThat(writer.lost(1)).isEmpty();
@@ -73,6 +81,43 @@ class ValkeyMoveTest {
         }
     }
 
+    /** Release 1.0.0 chose atomic migration itself, and its journals do not say so. */
+    @Test
+    void aTaskOfAJournalWithoutTheChoiceEndsBeforeKeysMoveOneByOne() throws IOException {
+        try (TestDeployment cluster = start("--enable-debug-command", "yes");
+                RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
+            for (int i = 0; i < KEYS; i++) {
+                cluster.send(0, "SET", MovingSlot.TAG + i, "x");
+            }
+            Operations operations = MovingSlot.operations(session);
+            Plan plan = MovingSlot.plan(operations, cluster);
+            Operation operation =
+                    OperationJournals.prepare(plan, session.latest().topology(), 4_096);
+            cluster.send(0, "DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "1");
+            try (JournalFile journal = TestOperations.journals(folder).begin(operation)) {
+                journal.append(new OperationEvent.Begun(0), System.currentTimeMillis());
+                AtomicMove move =
+                        new AtomicMove(MoveDriver.MIGRATESLOTS, plan.moves().getFirst());
+                done(session.gateway().send(cluster.addresses().getFirst(), move.start()));
+            }
+            Await.until(
+                    "the target imports",
+                    () -> !cluster.send(1, "CLUSTER", "GETSLOTMIGRATIONS")
+                            .items()
+                            .isEmpty());
+
+            done(operations.resumeUnfinished(
+                    done(operations.unfinished()).getFirst().id(), OperationPace.FULL));
+            awaitPhase(operations, OperationPhase.DONE);
+
+            assertThat(ServerTask.list(cluster.send(0, "CLUSTER", "GETSLOTMIGRATIONS")))
+                    .extracting(ServerTask::state)
+                    .containsExactly(ServerTask.State.CANCELLED);
+            assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "" + MovingSlot.NUMBER))
+                    .isEqualTo(new NodeReply.Int(KEYS));
+        }
+    }
+
     /** Its own migration would make the target evict all it has. */
     @Test
     void aCacheThatIsNearlyFullGetsKeysOneByOne() {
@@ -84,6 +129,7 @@ class ValkeyMoveTest {
             // three are in use already, and these three would fit; but the source has six
             cluster.send(1, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru", "maxmemory", "7500kb");
             Operations operations = MovingSlot.operations(session);
+            MovingSlot.assertAtomicIsRefused(operations, cluster, "evict all its keys");
             TestOperations.run(operations, MovingSlot.plan(operations, cluster));
             assertThat(migrations(cluster)).isZero();
             assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "" + MovingSlot.NUMBER))
