@@ -23,8 +23,8 @@ import org.clusterarium.model.migration.MigrationStatus.Difference;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.Replay;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.model.topology.NodeAddress;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -34,7 +34,9 @@ import org.slf4j.LoggerFactory;
  * command has changed it meanwhile. It is read again after its repair.
  */
 final class Comparison implements AutoCloseable {
-    private static final int MAX_SUSPECTS = 2_000;
+    private static final int SUSPECTS = 2_000;
+    private static final int MAX_SUSPECTS = 20_000;
+    private static final int BATCHES_PER_SECOND = 5;
     private static final int MAX_REPAIRS = 3;
     private static final long WAIT_MILLIS = 5;
     private static final long IDLE_MILLIS = 25;
@@ -123,7 +125,7 @@ final class Comparison implements AutoCloseable {
         failure.ifPresent(why -> {
             throw why;
         });
-        while (replay.staleKeys() < MAX_SUSPECTS && !suspects.isEmpty()) {
+        while (replay.staleKeys() < maxSuspects() && !suspects.isEmpty()) {
             Suspect suspect = suspects.element();
             if (Boolean.FALSE.equals(changedSinceRead.remove(suspect.key()))
                     && !replay.isInDoubt(suspect.key())
@@ -193,24 +195,20 @@ final class Comparison implements AutoCloseable {
         }
         try (QuickCheck quick = new QuickCheck(run)) {
             boolean hasExpiries = hasExpiries(source, from) || hasExpiries(target, to);
-            for (NodeAddress master : from.addresses()) {
-                source.scan(master, (all, strings) -> {
-                    List<Key> keys = all.stream()
-                            .filter(key -> run.values.has(key.database()))
-                            .toList();
-                    // skip the quick check in scan mode: it relies on an up-to-date target to find the short strings
-                    boolean isQuick = !keys.isEmpty() && !run.streams.isScanning() && progress.pace.limit() == 0;
-                    compareDumps(isQuick ? quick.compare(keys, strings.get(), hasExpiries) : keys);
-                    progress.comparedKeys.addAndGet(keys.size());
-                });
-            }
+            source.scan(from.addresses(), !run.streams.isScanning() && progress.pace.limit() == 0, (all, strings) -> {
+                List<Key> keys = all.stream()
+                        .filter(key -> run.values.has(key.database()))
+                        .toList();
+                // skip the quick check in scan mode: it relies on an up-to-date target to find the short strings
+                boolean isQuick = !keys.isEmpty() && !run.streams.isScanning() && progress.pace.limit() == 0;
+                compareDumps(isQuick ? quick.compare(keys, strings, hasExpiries) : keys);
+                progress.comparedKeys.addAndGet(keys.size());
+            });
             compareDumps(quick.finish());
-            for (NodeAddress master : to.addresses()) {
-                target.scan(master, all -> {
-                    List<Key> keys = all.stream().filter(run.values::isInSource).toList();
-                    runThrottled(keys, page -> findExtra(quick.exist(page)));
-                });
-            }
+            target.scan(to.addresses(), false, (all, strings) -> {
+                List<Key> keys = all.stream().filter(run.values::isInSource).toList();
+                runThrottled(keys, page -> findExtra(quick.exist(page)));
+            });
             findExtra(quick.finish());
         }
         repairUnequalKeys();
@@ -218,8 +216,11 @@ final class Comparison implements AutoCloseable {
     }
 
     private static boolean hasExpiries(Links links, Layout layout) {
-        return layout.addresses().stream()
-                .anyMatch(master -> links.info(master, "keyspace").hasVolatileKeys());
+        NodeCommand keyspace = NodeCommand.of("INFO", "keyspace");
+        return links.exchange(Links.each(layout.addresses(), keyspace)).entrySet().stream()
+                .map(answer -> Links.required(
+                        answer.getKey(), keyspace, answer.getValue().getFirst()))
+                .anyMatch(info -> InfoReply.of(info).hasVolatileKeys());
     }
 
     private void compareDumps(List<Key> keys) {
@@ -230,10 +231,10 @@ final class Comparison implements AutoCloseable {
 
     private void requireNoLoss(Layout from, Layout to) {
         long[] copied = new long[HashSlot.COUNT];
-        to.addresses()
-                .forEach(master -> target.scan(
-                        master,
-                        keys -> keys.stream().filter(run.values::isInSource).forEach(key -> copied[key.slot()]++)));
+        target.scan(
+                to.addresses(),
+                false,
+                (keys, strings) -> keys.stream().filter(run.values::isInSource).forEach(key -> copied[key.slot()]++));
         for (Layout.Master master : from.masters()) {
             long keys = source.info(master.address(), "keyspace").keys();
             run.values.requireNoLoss(
@@ -246,19 +247,35 @@ final class Comparison implements AutoCloseable {
     /** Splits keys into batches by size. The sizes come from the target if possible, to spare the source. */
     private List<List<Key>> portions(List<Key> keys) {
         return run.streams.isScanning()
-                ? KeyValue.portions(source, run.from.lastLayout(), keys)
-                : KeyValue.portions(target, run.to.lastLayout(), keys);
+                ? KeyValue.portions(source, run.from.lastLayout(), keys, run.distance())
+                : KeyValue.portions(target, run.to.lastLayout(), keys, run.distance());
     }
 
+    private int maxSuspects() {
+        return run.distance().scale(SUSPECTS, MAX_SUSPECTS);
+    }
+
+    /** Under a limit, a large batch is split, so that the pace stays even. */
     private void runThrottled(List<Key> keys, Consumer<List<Key>> check) {
+        int from = 0;
+        do {
+            long limit = progress.pace.limit();
+            long share = limit == 0 ? keys.size() : Math.max(Links.KEYS_PER_SCAN, limit / BATCHES_PER_SECOND);
+            int to = (int) Math.min(keys.size(), from + share);
+            runWhenAllowed(keys.subList(from, to), check);
+            from = to;
+        } while (from < keys.size());
+    }
+
+    private void runWhenAllowed(List<Key> keys, Consumer<List<Key>> check) {
         requireCurrentPass();
-        while (progress.pace.allowed() == 0 || progress.isPaused() || suspects.size() > MAX_SUSPECTS) {
+        while (progress.pace.allowed() == 0 || progress.isPaused() || suspects.size() > maxSuspects()) {
             Pace.sleep(WAIT_MILLIS);
             requireCurrentPass();
         }
         check.accept(keys);
         progress.pace.used(keys.size());
-        if (unequal.size() >= MAX_SUSPECTS) {
+        if (unequal.size() >= maxSuspects()) {
             repairUnequalKeys();
         }
     }
@@ -344,7 +361,7 @@ final class Comparison implements AutoCloseable {
     /** Fails for keys that still differ after all repairs. Only adds a note for module values, whose bytes can differ, or if the user has accepted evictions. */
     private void giveUp(List<Key> keys) {
         if (!run.values.accepted().contains(Kind.LOW_MEMORY)) {
-            for (List<Key> portion : KeyValue.portions(source, run.from.lastLayout(), keys)) {
+            for (List<Key> portion : KeyValue.portions(source, run.from.lastLayout(), keys, run.distance())) {
                 read(source, run.from, portion).forEach((key, value) -> {
                     if (value.payload().filter(PortableValue::isModuleValue).isEmpty()) {
                         throw new MigrationException(
@@ -358,7 +375,7 @@ final class Comparison implements AutoCloseable {
     }
 
     private void repair(List<Key> keys, boolean isNew) {
-        for (List<Key> portion : KeyValue.portions(source, run.from.lastLayout(), keys)) {
+        for (List<Key> portion : KeyValue.portions(source, run.from.lastLayout(), keys, run.distance())) {
             if (run.streams.isScanning() && !run.values.keepsModules()) {
                 portion.forEach(key -> suspects.add(new Suspect(key, Optional.empty(), isNew)));
                 changes += portion.size();

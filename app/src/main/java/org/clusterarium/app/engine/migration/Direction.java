@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.operation.Distance;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,6 +208,12 @@ final class Direction implements AutoCloseable {
 
     long delayMillis() {
         return Pace.millis() - caughtUpMillis;
+    }
+
+    /** The distance to the farther side. */
+    Distance distance() {
+        return new Distance(
+                Math.max(from.distance().roundTripNanos(), to.distance().roundTripNanos()));
     }
 
     @Override

@@ -235,9 +235,11 @@ final class Follower implements AutoCloseable {
     private boolean replay(Cursor cursor) throws IOException {
         int stream = cursor.spool.number();
 
-        long limit = cursor.position().bytes() + ROUND_BYTES;
+        long limit = cursor.position().bytes() + target.perRound(ROUND_BYTES);
         boolean hasMore = true;
-        for (int i = 0; i < ROUND_COMMANDS && hasMore && cursor.position().bytes() < limit; i++) {
+        for (int left = target.perRound(ROUND_COMMANDS);
+                left > 0 && hasMore && cursor.position().bytes() < limit;
+                left--) {
             NodeCommand command = cursor.reader.next();
             if (cursor.connections != cursor.spool.connections()) {
                 cursor.connections = cursor.spool.connections();
@@ -307,8 +309,9 @@ final class Follower implements AutoCloseable {
             return false;
         }
         int before = replay.staleKeys();
+        List<Key> stale = replay.nextStale(run.distance().scale(STALE_KEYS, 10 * STALE_KEYS));
         List<List<Key>> portions = fromSource(
-                        () -> KeyValue.portions(source, run.from.lastLayout(), replay.nextStale(STALE_KEYS)))
+                        () -> KeyValue.portions(source, run.from.lastLayout(), stale, run.distance()))
                 .orElse(List.of());
         int copied = 0;
         for (List<Key> portion : portions) {

@@ -10,7 +10,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.monitor.survey.KeyFormat;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Inventory;
@@ -55,7 +57,32 @@ final class InventoryReader {
         }
     }
 
+    /** Asks the usual questions at once. One after the other, they take seconds from a distance. */
+    private void askAhead() {
+        List<NodeCommand> ofAll = new ArrayList<>(Abilities.QUESTIONS);
+        ofAll.add(KeyFormat.QUESTION);
+        ofAll.addAll(
+                commands("INFO default", "INFO server", "ARSET", "HPEXPIREAT", "ACL USERS", "ACL GETUSER default"));
+        links.askAhead(layout.addresses(), ofAll);
+        links.askAhead(
+                List.of(first),
+                commands(
+                        "MODULE LIST",
+                        "ROLE",
+                        "COMMAND INFO set",
+                        "ACL WHOAMI",
+                        "CONFIG GET repl-backlog-size",
+                        "CONFIG GET min-slaves-to-write"));
+    }
+
+    private static List<NodeCommand> commands(String... lines) {
+        return Stream.of(lines)
+                .map(line -> NodeCommand.of((Object[]) line.split(" ")))
+                .toList();
+    }
+
     private Inventory inventory() {
+        askAhead();
         List<ReportedVersion> versions = new ArrayList<>();
         List<Inventory.Memory> memory = new ArrayList<>();
         SortedMap<Integer, Long> keys = new TreeMap<>();
@@ -252,14 +279,16 @@ final class InventoryReader {
         };
         boolean hasDryRun = abilities.has(Ability.ACL_DRYRUN);
         links.ask(first, Transaction.MULTI);
-        Optional<String> refused = Stream.concat(
+        List<String> lines = Stream.concat(
                         needed, Stream.of("ACL DRYRUN default PING").filter(any -> hasDryRun))
-                .map(line -> line.split(" "))
-                .filter(words ->
-                        !links.tryAsk(first, NodeCommand.of((Object[]) words)).isOk())
+                .toList();
+        List<NodeCommand> queued = new ArrayList<>(commands(lines.toArray(String[]::new)));
+        queued.add(NodeCommand.of("DISCARD"));
+        List<NodeReply> replies = links.send(first, queued);
+        return IntStream.range(0, lines.size())
+                .filter(i -> !replies.get(i).isOk())
+                .mapToObj(i -> lines.get(i).split(" "))
                 .map(words -> words[0] + " " + words[1])
                 .findFirst();
-        links.tryAsk(first, NodeCommand.of("DISCARD"));
-        return refused;
     }
 }

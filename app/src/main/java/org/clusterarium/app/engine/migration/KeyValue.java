@@ -15,6 +15,7 @@ import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.operation.Distance;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -32,6 +33,9 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
     static final long EXPIRY_TOLERANCE_MILLIS = 1_000;
 
     private static final int PORTION_KEYS = 50;
+    /** The limit at a distance. A server reads such a pipeline in pieces, and serves its other clients in between. */
+    private static final int MAX_PORTION_KEYS = 5_000;
+
     private static final long PORTION_BYTES = 4 << 20;
 
     /** Reads the replication offset from a reply to ROLE; empty if the server is no master. */
@@ -62,13 +66,15 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
     }
 
     /** Divides keys into portions that can be read at once: few keys, so that other clients hardly wait, and few bytes. */
-    static List<List<Key>> portions(Links links, Layout layout, List<Key> keys) {
+    static List<List<Key>> portions(Links links, Layout layout, List<Key> keys, Distance distance) {
+        int maxKeys = distance.scale(PORTION_KEYS, MAX_PORTION_KEYS);
         Map<Key, NodeReply> sizes = links.askEachKey(layout, keys, key -> NodeCommand.of("MEMORY", "USAGE", key));
         List<List<Key>> portions = new ArrayList<>();
         long bytes = 0;
         for (Key key : keys) {
-            long size = sizes.get(key) instanceof NodeReply.Int known ? known.value() : 0;
-            if (portions.isEmpty() || portions.getLast().size() == PORTION_KEYS || bytes + size > PORTION_BYTES) {
+            // a key of unknown size may be large
+            long size = sizes.get(key) instanceof NodeReply.Int known ? known.value() : PORTION_BYTES / PORTION_KEYS;
+            if (portions.isEmpty() || portions.getLast().size() == maxKeys || bytes + size > PORTION_BYTES) {
                 portions.add(new ArrayList<>());
                 bytes = 0;
             }

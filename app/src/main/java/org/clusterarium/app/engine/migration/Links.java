@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -31,6 +31,7 @@ import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.operation.Distance;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +44,17 @@ final class Links implements AutoCloseable {
     /** Writes up to this size fit into the socket buffer, and so do not block. */
     private static final int BUFFERED_BYTES = 8 << 10;
 
-    /** The COUNT of each SCAN. Clients of the source wait while it serves one page; with 500, their p99 latency rose by half. */
-    private static final int KEYS_PER_SCAN = 200;
+    /** The COUNT of each SCAN at a near server. Clients of the source wait while it serves one page; with 500, their p99 latency rose by half. */
+    static final int KEYS_PER_SCAN = 200;
+
+    /** The most pages that are passed on together. What is done with them takes a few round trips, however many they are. */
+    private static final int MAX_PAGES = 4;
 
     private final Side side;
     private final String purpose;
     private final Supplier<List<NodeCommand>> greeting;
     private final Map<NodeAddress, DirectSocket> open = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, Map<NodeCommand, NodeReply>> askedAhead = new ConcurrentHashMap<>();
 
     /** @param purpose the command that the audit log gets for each connection */
     Links(Side side, String purpose) {
@@ -61,6 +66,23 @@ final class Links implements AutoCloseable {
         this.side = side;
         this.purpose = purpose;
         this.greeting = greeting;
+    }
+
+    Distance distance() {
+        return side.distance();
+    }
+
+    /** Opens the missing connections side by side, because each takes several round trips. */
+    private void connectTo(Collection<NodeAddress> servers) {
+        CompletableFuture<?>[] opening = servers.stream()
+                .filter(server -> !open.containsKey(server))
+                .map(server -> CompletableFuture.runAsync(() -> connectionTo(server), Thread::startVirtualThread))
+                .toArray(CompletableFuture[]::new);
+        try {
+            CompletableFuture.allOf(opening).join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
     }
 
     private DirectSocket connectionTo(NodeAddress server) {
@@ -87,9 +109,10 @@ final class Links implements AutoCloseable {
 
     /** Sends to all servers, then reads all replies. Errors are replies. */
     Map<NodeAddress, List<NodeReply>> exchange(Map<NodeAddress, List<NodeCommand>> commands) {
-        commands.keySet().forEach(this::connectionTo);
+        connectTo(commands.keySet());
         Map<NodeAddress, List<NodeReply>> replies = new LinkedHashMap<>();
         @Nullable NodeAddress current = null;
+        long began = System.nanoTime();
         try {
             for (Map.Entry<NodeAddress, List<NodeCommand>> entry : commands.entrySet()) {
                 current = entry.getKey();
@@ -100,6 +123,9 @@ final class Links implements AutoCloseable {
 
                 replies.put(
                         current, connectionTo(current).replies(entry.getValue().size()));
+            }
+            if (replies.values().stream().anyMatch(own -> !own.isEmpty())) {
+                side.answeredAfter(System.nanoTime() - began);
             }
             return replies;
         } catch (IOException e) {
@@ -129,7 +155,21 @@ final class Links implements AutoCloseable {
         }
     }
 
+    /** Asks these servers in one round trip. From then on, these replies answer the same questions, so use it only for links that live for a moment. */
+    void askAhead(Collection<NodeAddress> servers, List<NodeCommand> questions) {
+        exchange(each(servers, questions.toArray(NodeCommand[]::new))).forEach((server, replies) -> {
+            Map<NodeCommand, NodeReply> known = askedAhead.computeIfAbsent(server, first -> new HashMap<>());
+            IntStream.range(0, questions.size()).forEach(i -> known.put(questions.get(i), replies.get(i)));
+        });
+    }
+
     List<NodeReply> send(NodeAddress server, List<NodeCommand> commands) {
+        Map<NodeCommand, NodeReply> known = askedAhead.get(server);
+        if (known != null && known.keySet().containsAll(commands)) {
+            return commands.stream()
+                    .map(command -> Objects.requireNonNull(known.get(command)))
+                    .toList();
+        }
         return Objects.requireNonNull(exchange(Map.of(server, commands)).get(server));
     }
 
@@ -222,7 +262,12 @@ final class Links implements AutoCloseable {
 
     /** Returns a numeric configuration parameter, or empty if the server does not report it. */
     OptionalLong parameter(NodeAddress server, String name) {
-        return tryAsk(server, NodeCommand.of("CONFIG", "GET", name)).items().stream()
+        return parameter(tryAsk(server, NodeCommand.of("CONFIG", "GET", name)));
+    }
+
+    /** Reads the number in a reply to CONFIG GET. */
+    static OptionalLong parameter(NodeReply reply) {
+        return reply.items().stream()
                 .skip(1)
                 .flatMap(value -> value.text().stream())
                 .filter(value -> value.matches("[0-9]{1,18}"))
@@ -291,30 +336,55 @@ final class Links implements AutoCloseable {
         });
     }
 
-    /** Scans all keys of a server, except the position keys, and passes them on in batches of one database each. */
-    void scan(NodeAddress server, Consumer<List<Key>> portion) {
-        scan(server, (keys, strings) -> portion.accept(keys));
+    /**
+     * Scans the keys of several servers side by side, except the position keys, and passes them on in batches of one database each.
+     *
+     * @param findsStrings whether each batch comes with its string keys, which can be wrong for keys that change meanwhile
+     */
+    void scan(Collection<NodeAddress> servers, boolean findsStrings, BiConsumer<List<Key>, List<Key>> portion) {
+        Map<Integer, Map<NodeAddress, String>> cursors = new TreeMap<>();
+        NodeCommand keyspace = NodeCommand.of("INFO", "keyspace");
+        exchange(each(servers, keyspace))
+                .forEach((server, replies) -> InfoReply.of(required(server, keyspace, replies.getFirst()))
+                        .keysByDatabase()
+                        .keySet()
+                        .forEach(database -> cursors.computeIfAbsent(database, first -> new LinkedHashMap<>())
+                                .put(server, "0")));
+        cursors.forEach((database, open) -> {
+            while (!open.isEmpty()) {
+                List<Key> keys = new ArrayList<>();
+                List<Key> strings = new ArrayList<>();
+                int count = distance().scale(KEYS_PER_SCAN, Distance.MAX_SCAN_KEYS);
+                int pages = count < Distance.MAX_SCAN_KEYS ? 1 : MAX_PAGES;
+                for (int read = 0; read < pages && !open.isEmpty(); ) {
+                    Map<NodeAddress, List<NodeCommand>> scans = new LinkedHashMap<>();
+                    open.entrySet().stream()
+                            .limit(pages)
+                            .forEach(at -> scans.put(
+                                    at.getKey(), withSelect(database, scans(at.getValue(), count, findsStrings))));
+                    read += scans.size();
+                    exchange(scans).forEach((server, framed) -> {
+                        List<NodeReply> replies = withoutSelect(server, database, framed);
+                        NodeReply page = required(server, NodeCommand.of("SCAN"), replies.getFirst());
+                        open.put(server, page.items().getFirst().text().orElse("0"));
+                        open.remove(server, "0");
+                        keys.addAll(keys(database, page));
+                        if (findsStrings) {
+                            // servers before 6.0 refuse TYPE, so any key may be a string there
+                            strings.addAll(keys(database, replies.getLast().isOk() ? replies.getLast() : page));
+                        }
+                    });
+                }
+                portion.accept(keys, strings);
+            }
+        });
     }
 
-    /** Scans the keys of a server in batches. Each batch comes with a supplier of its string keys, which can be wrong for keys that change meanwhile. */
-    void scan(NodeAddress server, BiConsumer<List<Key>, Supplier<List<Key>>> portion) {
-        for (int database : info(server, "keyspace").keysByDatabase().keySet()) {
-            String cursor = "0";
-            do {
-                NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN);
-                NodeCommand strings = NodeCommand.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN, "TYPE", "string");
-                NodeReply page = required(server, scan, tryAsk(server, database, scan));
-                cursor = page.items().getFirst().text().orElse("0");
-                // servers before 6.0 refuse TYPE, so any key may be a string there
-                portion.accept(
-                        keys(database, page),
-                        () -> keys(
-                                database,
-                                Optional.of(tryAsk(server, database, strings))
-                                        .filter(NodeReply::isOk)
-                                        .orElse(page)));
-            } while (!cursor.equals("0"));
-        }
+    private static List<NodeCommand> scans(String cursor, int count, boolean findsStrings) {
+        NodeCommand all = NodeCommand.of("SCAN", cursor, "COUNT", count);
+        return findsStrings
+                ? List.of(all, NodeCommand.of("SCAN", cursor, "COUNT", count, "TYPE", "string"))
+                : List.of(all);
     }
 
     private static List<Key> keys(int database, NodeReply page) {

@@ -8,11 +8,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * Filters out keys that cheap commands prove equal, so that a {@link Comparison} need not dump them. It checks one SCAN page on its own thread while the caller
@@ -52,8 +54,12 @@ final class QuickCheck implements AutoCloseable {
 
     /** Proves that the source has all these keys. */
     List<Key> exist(List<Key> keys) {
-        return startAndAwaitPrevious(
-                () -> askMultiKey("EXISTS", keys).equals(new NodeReply.Int(keys.size())) ? List.of() : keys);
+        return startAndAwaitPrevious(() -> askMultiKey("EXISTS", keys).stream()
+                                .mapToLong(reply -> reply instanceof NodeReply.Int found ? found.value() : 0)
+                                .sum()
+                        == keys.size()
+                ? List.of()
+                : keys);
     }
 
     /** Proves that the short strings among the keys are equal. Their expiry is left out if no key of either side has one. */
@@ -81,12 +87,14 @@ final class QuickCheck implements AutoCloseable {
         // leave out long values, and empty ones: GETRANGE gives the same reply for a missing key
         copies.values().removeIf(value -> length(value) == 0 || length(value) > MAX_STRING_BYTES);
         List<Key> keys = strings.stream().filter(copies::containsKey).toList();
-        List<NodeReply> originals = askMultiKey("MGET", keys).items();
-        Map<Key, NodeReply> single = originals.isEmpty()
-                ? source.askEachKey(run.from.lastLayout(), keys, QuickCheck::getFirstBytes)
-                : Map.of();
+        List<NodeReply> originals = askMultiKey("MGET", keys).stream()
+                .flatMap(reply -> reply.items().stream())
+                .toList();
+        boolean isRead = originals.size() == keys.size();
+        Map<Key, NodeReply> single =
+                !isRead ? source.askEachKey(run.from.lastLayout(), keys, QuickCheck::getFirstBytes) : Map.of();
         for (int i = 0; i < keys.size(); i++) {
-            NodeReply original = originals.isEmpty() ? single.get(keys.get(i)) : originals.get(i);
+            NodeReply original = isRead ? originals.get(i) : single.get(keys.get(i));
             copies.computeIfPresent(keys.get(i), (key, copy) -> copy.equals(original) ? copy : null);
         }
         return copies;
@@ -100,15 +108,20 @@ final class QuickCheck implements AutoCloseable {
         return NodeCommand.of("GETRANGE", key, 0, MAX_STRING_BYTES);
     }
 
-    /** Sends one multi-key command to the source. Returns nil in scan mode, and for a cluster, where the keys of one command must be in one slot. */
-    private NodeReply askMultiKey(String name, List<Key> keys) {
+    /** Sends multi-key commands to the source, each with few keys. Sends none in scan mode, and for a cluster, where the keys of one command must be in one slot. */
+    private List<NodeReply> askMultiKey(String name, List<Key> keys) {
         Layout from = run.from.lastLayout();
         if (keys.isEmpty() || from.isCluster() || !from.isComplete() || run.streams.isScanning()) {
-            return new NodeReply.Nil();
+            return List.of();
         }
-        NodeCommand command =
-                NodeCommand.of(Stream.concat(Stream.of(name), keys.stream()).toArray());
-        return source.tryAsk(from.addresses().getFirst(), keys.getFirst().database(), command);
+        List<NodeCommand> commands = keys.stream()
+                .gather(Gatherers.windowFixed(Links.KEYS_PER_SCAN))
+                .map(few -> NodeCommand.of(
+                        Stream.concat(Stream.of(name), few.stream()).toArray()))
+                .toList();
+        NodeAddress master = from.addresses().getFirst();
+        int database = keys.getFirst().database();
+        return Links.withoutSelect(master, database, source.send(master, Links.withSelect(database, commands)));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.operation.Distance;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
@@ -46,6 +48,7 @@ public final class Side {
     private final List<NodeAddress> seeds;
     private final Set<NodeAddress> knownServers = new LinkedHashSet<>();
     private volatile List<String> recordedPlaces = List.of();
+    private final AtomicReference<Distance> distance = new AtomicReference<>(Distance.UNKNOWN);
     private volatile boolean hasSentinels;
     private volatile Optional<String> movedMaster = Optional.empty();
     private volatile Layout lastLayout = new Layout(false, List.of(), List.of());
@@ -106,6 +109,15 @@ public final class Side {
 
     public String name() {
         return name;
+    }
+
+    /** The distance to the nearest server of this side. */
+    Distance distance() {
+        return Objects.requireNonNull(distance.get());
+    }
+
+    void answeredAfter(long nanos) {
+        distance.updateAndGet(known -> known.after(nanos));
     }
 
     /** Polls all servers and returns the current layout. Blocks. */

@@ -106,10 +106,10 @@ final class SnapshotCopy implements AutoCloseable {
         Map<Integer, List<Transaction>> byDatabase = new HashMap<>();
         int keys = 0;
         long start = Math.max(position, file.offset());
+        int portionKeys = Math.min(maxKeys, target.perRound(PORTION_KEYS));
+        int portionBytes = target.perRound(PORTION_BYTES);
         boolean hasMore = true;
-        while (keys < Math.min(maxKeys, PORTION_KEYS)
-                && file.offset() - start < PORTION_BYTES
-                && (hasMore = file.next())) {
+        while (keys < portionKeys && file.offset() - start < portionBytes && (hasMore = file.next())) {
             byte[] name = file.key();
             if (file.offset() <= position || PositionKeys.contains(name) || !values.has(file.database())) {
                 continue;

@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,6 +46,7 @@ final class Target implements AutoCloseable {
     /** After a write has waited this long, for example for a moving slot, the user is notified and retries slow down. */
     private static final long TIMEOUT_MILLIS = 5_000;
 
+    private static final int MAX_ROUND_FACTOR = 8;
     private static final long DENIED_MILLIS = 10_000;
     private static final long RETRY_MILLIS = 20;
     private static final long SLOW_RETRY_MILLIS = 625;
@@ -86,6 +86,11 @@ final class Target implements AutoCloseable {
         return layout;
     }
 
+    /** Returns how much to write in one round, given the amount for a near target. A larger round hides the round trip, and needs more memory here. */
+    int perRound(int near) {
+        return side.distance().scale(near, MAX_ROUND_FACTOR * near);
+    }
+
     Links links() {
         return links;
     }
@@ -98,19 +103,26 @@ final class Target implements AutoCloseable {
         watchMemory();
         // a value is in memory several times while it is converted
         maxArgumentBytes = Runtime.getRuntime().maxMemory() / 6;
-        for (NodeAddress master : layout.addresses()) {
-            Matcher earlier =
-                    OWN_CLIENT.matcher(links.tryAsk(master, NodeCommand.of("CLIENT", "LIST", "TYPE", "normal"))
-                            .text()
-                            .orElse(""));
-            while (earlier.find()) {
-                links.tryAsk(master, NodeCommand.of("CLIENT", "KILL", "ID", earlier.group(1)));
-            }
-            for (String limit : List.of("proto-max-bulk-len", "client-query-buffer-limit")) {
-                maxArgumentBytes = Math.min(
-                        maxArgumentBytes, links.parameter(master, limit).orElse(DEFAULT_BULK_BYTES));
-            }
-        }
+        Map<NodeAddress, List<NodeCommand>> kills = new HashMap<>();
+        links.exchange(Links.each(
+                        layout.addresses(),
+                        NodeCommand.of("CLIENT", "LIST", "TYPE", "normal"),
+                        NodeCommand.of("CONFIG", "GET", "proto-max-bulk-len"),
+                        NodeCommand.of("CONFIG", "GET", "client-query-buffer-limit")))
+                .forEach((master, replies) -> {
+                    kills.put(
+                            master,
+                            OWN_CLIENT
+                                    .matcher(replies.getFirst().text().orElse(""))
+                                    .results()
+                                    .map(earlier -> NodeCommand.of("CLIENT", "KILL", "ID", earlier.group(1)))
+                                    .toList());
+                    for (NodeReply limit : replies.subList(1, replies.size())) {
+                        maxArgumentBytes = Math.min(
+                                maxArgumentBytes, Links.parameter(limit).orElse(DEFAULT_BULK_BYTES));
+                    }
+                });
+        links.exchange(kills);
     }
 
     /** Starts a new count of the writes to the target. */
@@ -287,16 +299,16 @@ final class Target implements AutoCloseable {
 
     /** Scans the keys of the slots and passes them on in batches, without those that the source cannot have. */
     void scan(SlotSet slots, Values values, Consumer<List<Key>> portion) {
-        for (Layout.Master master : layout.masters()) {
-            if (!master.slots().and(slots).isEmpty()) {
-                links.scan(master.address(), all -> {
-                    List<Key> keys = all.stream()
-                            .filter(key -> slots.contains(key.slot()) && values.isInSource(key))
-                            .toList();
-                    portion.accept(values.keepsModules() ? withoutModules(keys) : keys);
-                });
-            }
-        }
+        List<NodeAddress> masters = layout.masters().stream()
+                .filter(master -> !master.slots().and(slots).isEmpty())
+                .map(Layout.Master::address)
+                .toList();
+        links.scan(masters, false, (all, strings) -> {
+            List<Key> keys = all.stream()
+                    .filter(key -> slots.contains(key.slot()) && values.isInSource(key))
+                    .toList();
+            portion.accept(values.keepsModules() ? withoutModules(keys) : keys);
+        });
     }
 
     private List<Key> withoutModules(List<Key> keys) {

@@ -2,7 +2,9 @@ package org.clusterarium.app.engine.operation.backup;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,11 @@ final class MasterPipeline {
     /** Approximate size of a batch. */
     static final int BATCH_BYTES = 128 << 10;
 
+    /** Batches that are sent before the replies to the first are read: 4 MB, which hide a round trip of 20 ms at 200 MB per second. */
+    private static final int IN_FLIGHT = 32;
+    /** After this time without a new batch, the outstanding replies are read. */
+    private static final long LULL_MILLIS = 100;
+
     private static final long IDLE = Long.MIN_VALUE;
 
     private final KeyWriter writer;
@@ -37,6 +44,9 @@ final class MasterPipeline {
     private final BlockingQueue<CommandBuffer> freeBuffers = new ArrayBlockingQueue<>(2 * QUEUE_CAPACITY);
     /** Held while one command is split over several batches. */
     private final ReentrantLock writeLock = new ReentrantLock();
+
+    /** The batches whose replies are still to be read, the oldest first. */
+    private final Queue<Batch> unanswered = new ArrayDeque<>();
 
     private final Thread thread;
     private boolean isEnding;
@@ -130,12 +140,11 @@ final class MasterPipeline {
     }
 
     private void work() {
-        Batch previous = END;
         try {
             while (true) {
-                Batch batch = batches.take();
+                Batch batch = batches.poll(LULL_MILLIS, TimeUnit.MILLISECONDS);
                 busySinceNanos = System.nanoTime();
-                previous = failure == null ? exchange(batch, previous) : batch;
+                exchange(batch == END ? null : batch);
                 busySinceNanos = IDLE;
                 if (batch == END) {
                     writer.close();
@@ -147,15 +156,18 @@ final class MasterPipeline {
         }
     }
 
-    /** Sends a batch, and only then reads the replies to the previous one. Returns the batch whose replies are still to be read. */
-    private Batch exchange(Batch batch, Batch previous) {
+    /** Sends a batch, and reads replies only if too many are outstanding. Without a batch, it reads them all. */
+    private void exchange(@Nullable Batch batch) {
         try {
-            Batch sent = batch == END ? END : send(batch);
-            readReplies(previous);
-            return sent;
+            if (batch != null && failure == null) {
+                unanswered.add(send(batch));
+            }
+            while (failure == null && unanswered.size() > (batch == null ? 0 : IN_FLIGHT)) {
+                busySinceNanos = System.nanoTime();
+                readReplies(unanswered.remove());
+            }
         } catch (IOException e) {
             fail(String.valueOf(e.getMessage()));
-            return batch;
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.BlockingGateway;
@@ -54,6 +55,10 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
         List<ClusterNode> masters = MergedView.of(views).masters().stream()
                 .filter(master -> master.isUsable() && !master.slots().isEmpty())
                 .toList();
+        var abilities = masters.stream()
+                .map(master -> ServerQuery.send(gateway, master.address(), Abilities.QUESTIONS)
+                        .toCompletableFuture())
+                .toList();
         List<NodeReply> infoReplies =
                 ServerQuery.askEach(gateway, masters.stream().map(ClusterNode::address), SERVER);
         Owner[] owners = new Owner[HashSlot.COUNT];
@@ -70,10 +75,7 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
                         master.id(),
                         master.address(),
                         runId,
-                        Abilities.of(ServerQuery.send(gateway, master.address(), Abilities.QUESTIONS)
-                                        .toCompletableFuture()
-                                        .join())
-                                .has(Ability.ABSOLUTE_RESTORE));
+                        Abilities.of(abilities.get(i).join()).has(Ability.ABSOLUTE_RESTORE));
                 master.slots().stream().forEach(slot -> owners[slot] = owner);
                 missing = missing.minus(master.slots());
             }
@@ -142,8 +144,10 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
                 .forEach((owner, ownedSlots) -> slots.put(owner, SlotSet.ofSlots(ownedSlots)));
         long[] keys = new long[HashSlot.COUNT];
         SlotKeys counter = new SlotKeys(BlockingGateway.of(gateway), databases);
-        slots.forEach((owner, ownedSlots) ->
-                counter.at(owner.address(), ownedSlots).forEach((slot, count) -> keys[slot] = count));
+        slots.entrySet().stream()
+                .gather(Gatherers.mapConcurrent(
+                        slots.size(), owned -> counter.at(owned.getKey().address(), owned.getValue())))
+                .forEach(counts -> counts.forEach((slot, count) -> keys[slot] = count));
         return keys;
     }
 }

@@ -5,10 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Distance;
 import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
@@ -27,9 +30,12 @@ import org.jspecify.annotations.Nullable;
 
 /** {@link PlanStep.ImportKeys}: scans the source, and sends its keys by MIGRATE to the owners of their slots. */
 final class ImportStep implements Step {
-    /** Keys per SCAN. Few enough to fit into one pipeline even if each key needs its own MIGRATE. */
-    private static final int SCAN_COUNT = 500;
+    /** Keys of a round: they are listed together, sent without waiting for each reply, and then checked for losses. */
+    private static final int MIN_ROUND_KEYS = 500;
 
+    private static final int MAX_ROUND_KEYS = 20_000;
+
+    private static final int DISTANCE_SAMPLES = 3;
     private static final int MAX_ATTEMPTS = 50;
     private static final NodeCommand CLUSTER_SECTION = NodeCommand.of("INFO", "cluster");
 
@@ -40,6 +46,8 @@ final class ImportStep implements Step {
 
     private List<NodeId> masters = List.of();
     private BatchSize size = BatchSize.FIRST;
+    private Distance distance = Distance.UNKNOWN;
+    private int roundKeys = MIN_ROUND_KEYS;
     private int attempts;
     private long keptKeys;
 
@@ -94,27 +102,62 @@ final class ImportStep implements Step {
     @Override
     public void run(StepIo io) {
         learnOwners(io);
-        batchesBySlot = isClustered(io.ask(step.source(), CLUSTER_SECTION));
+        batchesBySlot = isClustered(askSource(io, CLUSTER_SECTION));
         mayClash = !io.askEach(masters.stream().map(context::addressOf).toList(), StepIo.INFO).stream()
                 .allMatch(ImportStep::hasNoKeys);
-        requireNoLoss(io);
-        InfoReply sourceBefore = InfoReply.of(io.ask(step.source(), StepIo.INFO));
+        requireNoLoss(io, beginLossCheck());
+        InfoReply sourceBefore = InfoReply.of(askSource(io, StepIo.INFO));
         ImportRestarts restarts = new ImportRestarts(io, step, sourceBefore);
-        String cursor = "0";
-        do {
-            io.checkStop();
-            List<NodeReply> page = scan(io, cursor);
-            cursor = page.get(0).text().orElse("0");
-            List<byte[]> left = importKeys(io, page.get(1).texts(), false);
-            while (!left.isEmpty()) {
-                left = importKeys(io, left, true);
-            }
-            requireNoLoss(io);
-        } while (!cursor.equals("0"));
+        // the first answers are slow on any network, and must not pass for distance
+        for (int i = 0; i < DISTANCE_SAMPLES; i++) {
+            askSource(io, CLUSTER_SECTION);
+        }
+        importAll(io);
         NodeReply source = io.ask(step.source(), StepIo.INFO);
         learnOwners(io);
         restarts.doubt(masters, InfoReply.of(source));
         checkSource(io, sourceBefore, source);
+    }
+
+    private NodeReply askSource(StepIo io, NodeCommand question) {
+        long began = System.nanoTime();
+        NodeReply reply = io.ask(step.source(), question);
+        distance = reply.answered() ? distance.after(System.nanoTime() - began) : distance;
+        return reply;
+    }
+
+    /** While the keys of one round travel, those of the next are listed, and those of the last are checked. */
+    private void importAll(StepIo io) {
+        ImportScan scan = new ImportScan(io, step);
+        CompletableFuture<List<Verification>> lossCheck =
+                CompletableFuture.completedFuture(io.progress().verifications);
+        try {
+            while (!scan.isDone()) {
+                io.checkStop();
+                io.awaitThrottle();
+                scan.await()
+                        .ifPresent(trouble ->
+                                retry(io, Reason.of(PlanObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble))));
+                List<byte[]> left =
+                        scan.take(Math.min(roundKeys, context.throttle().maxKeys()));
+                if (left.isEmpty()) {
+                    continue;
+                }
+                for (boolean isRepeated = false; !left.isEmpty(); isRepeated = true) {
+                    left = importKeys(io, left, isRepeated);
+                }
+                requireNoLoss(io, lossCheck);
+                lossCheck = beginLossCheck();
+                if (roundKeys == MIN_ROUND_KEYS) {
+                    // waiting costs little here, and a loss then ends the import one round earlier
+                    requireNoLoss(io, lossCheck);
+                }
+            }
+        } catch (StepIo.Stopped stopped) {
+            requireNoLoss(io, lossCheck);
+            throw stopped;
+        }
+        requireNoLoss(io, lossCheck);
     }
 
     /** A scan misses keys that clients write meanwhile. After a move the source still has them; after a copy only its counter shows them. */
@@ -136,10 +179,14 @@ final class ImportStep implements Step {
         }
     }
 
-    /** Throws {@link RefusedException} if a master has evicted keys, or a replica has refused some. */
-    private void requireNoLoss(StepIo io) {
+    private CompletableFuture<List<Verification>> beginLossCheck() {
         List<NodeId> asked = masters;
-        io.progress().verifications = io.inBackground(() -> context.targets.check(asked));
+        return CompletableFuture.supplyAsync(() -> context.targets.check(asked), Thread::startVirtualThread);
+    }
+
+    /** Throws {@link RefusedException} if a master has evicted keys, or a replica has refused some. */
+    private void requireNoLoss(StepIo io, CompletableFuture<List<Verification>> check) {
+        io.progress().verifications = io.await(check);
         Verification.firstFailure(io.progress().verifications).ifPresent(loss -> {
             throw new RefusedException(loss);
         });
@@ -157,21 +204,6 @@ final class ImportStep implements Step {
             master.slots().stream().forEach(slot -> owners[slot] = master.id());
         }
         masters = topology.owners().stream().map(ClusterNode::id).toList();
-    }
-
-    /** Returns the next cursor and the keys. */
-    private List<NodeReply> scan(StepIo io, String cursor) {
-        while (true) {
-            io.awaitThrottle();
-            int count = Math.min(SCAN_COUNT, context.throttle().maxKeys());
-            NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(count));
-            NodeReply page =
-                    io.askIn(step.database(), step.source(), List.of(scan)).getFirst();
-            if (page.items().size() == 2) {
-                return page.items();
-            }
-            retry(io, Reason.of(PlanObstacle.SOURCE_WITHHOLDS, Reason.fromReply(page)));
-        }
     }
 
     /**
@@ -202,7 +234,7 @@ final class ImportStep implements Step {
     }
 
     private KeyClashes findClashes(StepIo io, List<byte[]> keys) {
-        KeyClashes.Finder finder = new KeyClashes.Finder(io, step, key -> context.addressOf(ownerOf(key)));
+        KeyClashes.Finder finder = new KeyClashes.Finder(io, step, distance, key -> context.addressOf(ownerOf(key)));
         while (true) {
             KeyClashes clashes = finder.among(keys);
             if (clashes.trouble().isEmpty()) {
@@ -224,19 +256,57 @@ final class ImportStep implements Step {
             return unsent;
         }
         List<Batch> batches = batches(keys);
-        List<NodeReply> replies = io.askIn(
-                step.database(),
-                step.source(),
-                batches.stream().map(batch -> command(batch, replace)).toList());
-        for (int i = 0; i < replies.size(); i++) {
-            if (replies.get(i).isOk()) {
+        long began = System.nanoTime();
+        List<NodeReply> replies = send(io, batches, replace);
+        long nanos = System.nanoTime() - began;
+        for (int i = 0; i < batches.size(); i++) {
+            if (i < replies.size() && replies.get(i).isOk()) {
                 io.progress().movedKeys += batches.get(i).keys().size();
             } else {
                 unsent.addAll(batches.get(i).keys());
             }
         }
-        StepIo.refusal(replies.reversed()).ifPresentOrElse(trouble -> recover(io, trouble), () -> attempts = 0);
+        if (unsent.isEmpty()) {
+            attempts = 0;
+            distance = distance.after(nanos);
+            roundKeys = Math.clamp(distance.keysAfter(keys.size(), nanos), MIN_ROUND_KEYS, MAX_ROUND_KEYS);
+        }
+        StepIo.refusal(replies).ifPresent(trouble -> recover(io, trouble));
         return unsent;
+    }
+
+    /** Sends the batches in groups, between which the source serves its clients. Returns one reply for each batch that was sent. */
+    private List<NodeReply> send(StepIo io, List<Batch> batches, boolean replace) {
+        List<List<NodeCommand>> groups = new ArrayList<>();
+        int keys = 0;
+        for (Batch batch : batches) {
+            if (groups.isEmpty() || keys + batch.keys().size() > size.keys()) {
+                groups.add(new ArrayList<>());
+                keys = 0;
+            }
+            groups.getLast().add(command(batch, replace));
+            keys += batch.keys().size();
+        }
+        if (step.database() != 0) {
+            // the connection is shared, so each group leaves it in database 0
+            groups.forEach(group -> {
+                group.addFirst(NodeCommand.of("SELECT", step.database()));
+                group.addLast(NodeCommand.of("SELECT", 0));
+            });
+        }
+        List<NodeCommand> commands = ClusterGateway.flat(groups);
+        List<NodeReply> all = io.await(context.gateway().sendPaced(step.source(), groups));
+        List<NodeReply> replies = new ArrayList<>();
+        Optional<NodeReply> failedSelect = Optional.empty();
+        for (int i = 0; i < all.size(); i++) {
+            if (commands.get(i).name().equals("SELECT")) {
+                failedSelect = failedSelect.isPresent() ? failedSelect : StepIo.refusal(List.of(all.get(i)));
+            } else {
+                replies.add(failedSelect.orElse(all.get(i)));
+            }
+        }
+        failedSelect.filter(any -> replies.size() < batches.size()).ifPresent(replies::add);
+        return replies;
     }
 
     private NodeCommand command(Batch batch, boolean replace) {

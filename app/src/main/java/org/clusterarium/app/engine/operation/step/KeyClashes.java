@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Distance;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -29,8 +30,10 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param trouble the reply of a server that could not be queried; if present, the lists are not valid
  */
 record KeyClashes(List<byte[]> missing, List<byte[]> same, List<byte[]> kept, Optional<NodeReply> trouble) {
-    /** Keys compared per batch. Kept small, because their values are fetched and some are large. */
+    /** Keys compared in the first batch. Kept small, because their values are fetched and some are large. */
     private static final int COMPARED_TOGETHER = 50;
+
+    private static final int MAX_COMPARED_TOGETHER = 5_000;
 
     /** OBJECT IDLETIME must come first, because DUMP counts as an access. */
     private static final List<String> AGE_AND_VALUE = List.of("OBJECT IDLETIME", "DUMP", "PTTL");
@@ -39,7 +42,7 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, List<byte[]> kept, Op
     private static final long EXPIRY_TOLERANCE_MILLIS = 5_000;
 
     /** Asks the source and the cluster about the keys of one import. */
-    record Finder(StepIo io, PlanStep.ImportKeys step, Function<byte[], NodeAddress> ownerOf) {
+    record Finder(StepIo io, PlanStep.ImportKeys step, Distance distance, Function<byte[], NodeAddress> ownerOf) {
         /** Throws {@link RefusedException} if the cluster has one of the keys with another value or expiry, unless the user keeps those. */
         KeyClashes among(List<byte[]> keys) {
             KeyClashes found =
@@ -52,9 +55,16 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, List<byte[]> kept, Op
                 }
                 (number.value() == 0 ? found.missing() : keysAtBoth).add(keys.get(i));
             }
-            for (int from = 0; from < keysAtBoth.size(); from += COMPARED_TOGETHER) {
-                Optional<NodeReply> trouble =
-                        compare(keysAtBoth.subList(from, Math.min(keysAtBoth.size(), from + COMPARED_TOGETHER)), found);
+            int together = COMPARED_TOGETHER;
+            for (int from = 0; from < keysAtBoth.size(); ) {
+                List<byte[]> batch = keysAtBoth.subList(from, Math.min(keysAtBoth.size(), from + together));
+                long began = System.nanoTime();
+                Optional<NodeReply> trouble = compare(batch, found);
+                from += batch.size();
+                together = Math.clamp(
+                        distance.keysAfter(batch.size(), System.nanoTime() - began),
+                        COMPARED_TOGETHER,
+                        MAX_COMPARED_TOGETHER);
                 if (trouble.isPresent()) {
                     return ofTrouble(trouble.get());
                 }
