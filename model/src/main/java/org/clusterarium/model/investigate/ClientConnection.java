@@ -21,7 +21,7 @@ public record ClientConnection(NodeAddress node, Map<String, String> fields, dou
     }
 
     /** Parses CLIENT LIST and skips malformed lines. */
-    static List<ClientConnection> parse(NodeAddress node, NodeReply reply) {
+    public static List<ClientConnection> parse(NodeAddress node, NodeReply reply) {
         List<ClientConnection> clients = new ArrayList<>();
         for (String line : reply.text().orElse("").split("\n")) {
             Map<String, String> fields = new HashMap<>();

@@ -121,6 +121,7 @@ public record Notice(Kind kind, List<Object> facts) {
         FAILED(Level.REFUSAL),
         STILL_WRITTEN(Level.REFUSAL),
         SWITCH_FAILED(Level.REFUSAL),
+        SWITCH_LOCKED(Level.REFUSAL),
         REDIRECT_MISSING(Level.REFUSAL),
         REDIRECT_FAILED(Level.REFUSAL);
 

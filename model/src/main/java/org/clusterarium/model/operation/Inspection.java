@@ -1,7 +1,9 @@
 package org.clusterarium.model.operation;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.clusterarium.model.deployment.Secrets;
@@ -14,6 +16,7 @@ import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.topology.NodeAddress;
@@ -75,4 +78,9 @@ public interface Inspection {
      * @param folder empty for the one where this program saves its backups
      */
     CompletionStage<RestoreFacts> backup(String folder);
+
+    /** Why a repair must wait: a program has the lock for slots and members. Empty if none has, or if the servers do not tell. */
+    default CompletionStage<Optional<Reason>> lockHolder() {
+        return CompletableFuture.completedStage(Optional.empty());
+    }
 }

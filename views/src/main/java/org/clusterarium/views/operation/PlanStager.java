@@ -3,7 +3,10 @@ package org.clusterarium.views.operation;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterarium.model.operation.Inspection;
@@ -11,6 +14,7 @@ import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -50,6 +54,18 @@ public final class PlanStager {
 
     /** As {@link #plan}, for a planner that needs the whole survey, with these measures of every slot. */
     public void planFromSurvey(Set<Measure> measures, Function<ClusterSurvey, Plan> planner) {
+        surveyAndStage(measures, any -> CompletableFuture.completedStage(planner));
+    }
+
+    /** As {@link #planFromSurvey}, for a planner that also needs to know why another program must finish first. */
+    public void planRepair(Set<Measure> measures, BiFunction<ClusterSurvey, Optional<Reason>, Plan> planner) {
+        surveyAndStage(
+                measures,
+                inspection -> inspection.lockHolder().thenApply(holder -> survey -> planner.apply(survey, holder)));
+    }
+
+    private void surveyAndStage(
+            Set<Measure> measures, Function<Inspection, CompletionStage<Function<ClusterSurvey, Plan>>> planners) {
         Optional<Inspection> inspection = moment.live().get() ? moment.inspection() : Optional.empty();
         if (inspection.isEmpty()) {
             onProblem.accept(Optional.of(texts.get("problem.past")));
@@ -59,10 +75,12 @@ public final class PlanStager {
         inspection
                 .get()
                 .survey(measures)
-                .whenComplete((survey, failure) -> windowThread.execute(() -> {
+                .thenCombine(planners.apply(inspection.get()), (survey, planner) ->
+                        (Runnable) () -> stage(planner, survey, measures))
+                .whenComplete((staging, failure) -> windowThread.execute(() -> {
                     onProblem.accept(Optional.ofNullable(failure).map(Failures::message));
                     if (failure == null) {
-                        stage(planner, survey, measures);
+                        staging.run();
                     }
                 }));
     }

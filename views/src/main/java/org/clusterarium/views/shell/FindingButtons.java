@@ -12,7 +12,9 @@ import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
+import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
@@ -67,12 +69,13 @@ final class FindingButtons {
             case FindingAction.Page it -> window.navigation().show(it.id(), it.rows());
             case FindingAction.Staged it -> plans.plan(it.planner());
             case FindingAction.Fix it ->
-                plans.planFromSurvey(
+                plans.planRepair(
                         it.option() == FixOption.BRING_BACK_KEYS || it.option() == FixOption.DELETE_DIFFERING_COPIES
                                 ? Set.of(Measure.KEYS)
                                 : Set.of(),
-                        survey -> fix(survey, Set.of(it.option())));
-            case FindingAction.Repair _ -> plans.planFromSurvey(Set.of(), survey -> fix(survey, Set.of()));
+                        (survey, holder) -> fix(survey, holder, Set.of(it.option())));
+            case FindingAction.Repair _ ->
+                plans.planRepair(Set.of(), (survey, holder) -> fix(survey, holder, Set.of()));
             case FindingAction.AddSentinelAddresses _ ->
                 connection.current().ifPresent(shown -> connection.edit(shown.settings()));
             case FindingAction.Heal it -> lab.inject(it.repair());
@@ -93,8 +96,11 @@ final class FindingButtons {
         }
     }
 
-    private static Plan fix(ClusterSurvey survey, Set<FixOption> options) {
+    private static Plan fix(ClusterSurvey survey, Optional<Reason> lockHolder, Set<FixOption> options) {
         FixPlan fix = FixPlanner.plan(new FixRequest(survey.observation(), survey.holdings(), options));
+        if (lockHolder.isPresent() && LockClaim.delaysRepair(fix.plan())) {
+            throw new RefusedException(lockHolder.get());
+        }
         if (fix.plan().isEmpty() && !fix.left().isEmpty()) {
             throw new RefusedException(fix.left().getFirst());
         }

@@ -29,6 +29,7 @@ import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
+import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
@@ -118,6 +119,10 @@ public final class FixCommand extends OperationCommand.Throttled {
     protected PreviewedPlan plan(Surveyed cluster) {
         FixPlan plan = FixPlanner.plan(
                 new FixRequest(cluster.survey().observation(), cluster.survey().holdings(), chosen()));
+        if (LockClaim.delaysRepair(plan.plan())) {
+            // the open slots of a running move are no damage
+            requireNoOtherProgram(cluster.session());
+        }
         PlanWords words = PlanWords.ofAddresses(cluster.topology(), Locale.ENGLISH);
         List<String> notes = new ArrayList<>();
         for (Reason left : plan.left()) {

@@ -3,13 +3,13 @@ package org.clusterarium.app.cli.operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.app.cli.base.ServerCommand;
+import org.clusterarium.app.engine.connect.ClusterLock;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
 import org.clusterarium.app.engine.operation.OperationContext;
@@ -29,12 +29,12 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -48,11 +48,9 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.TypeConversionException;
 
 /** Base of the commands that change a deployment: they plan, print the plan, ask, and run it. They return 1 if it did not reach its end. */
 public abstract class OperationCommand extends ServerCommand {
@@ -64,28 +62,8 @@ public abstract class OperationCommand extends ServerCommand {
             description = "Start without asking.")
     private boolean yes;
 
-    @Option(
-            names = "--big-keys",
-            description = "With --yes, also move keys that stop their servers for longer than the node timeout.")
-    private boolean bigKeys;
-
-    @Option(
-            names = "--evict",
-            description =
-                    "With --yes, go on although a master will have too little memory: it deletes keys, or refuses writes.")
-    private boolean evict;
-
-    @Option(
-            names = "--stop-writes",
-            description =
-                    "With --yes, go on although clients cannot write to a master afterwards, for example because of min-replicas-to-write.")
-    private boolean stopWrites;
-
-    @Option(
-            names = "--lose-writes",
-            description =
-                    "With --yes, go on although acknowledged writes can be lost, as when the new master lacks keys of another server.")
-    private boolean loseWrites;
+    @Mixin
+    private final RiskOptions risks = new RiskOptions();
 
     @Option(
             names = {"--dry-run", "--cluster-simulate"},
@@ -114,6 +92,9 @@ public abstract class OperationCommand extends ServerCommand {
 
     @Mixin
     private final Confirmation confirmation = new Confirmation();
+
+    @Mixin
+    private final LockOption lockOption = new LockOption();
 
     /**
      * Checks the arguments and returns the request to connect to the servers that they name.
@@ -157,25 +138,12 @@ public abstract class OperationCommand extends ServerCommand {
 
     /** Returns the risks that the user has accepted with options such as {@code --evict}. They apply together with {@code --yes}. */
     protected Set<PlanObstacle> accepted() {
-        Set<PlanObstacle> accepted = EnumSet.noneOf(PlanObstacle.class);
-
-        if (bigKeys) {
-            accepted.add(PlanObstacle.KEY_STALLS);
-        }
-        if (evict) {
-            accepted.add(PlanObstacle.TARGET_EVICTS);
-            accepted.add(PlanObstacle.IMPORT_EVICTS);
-            accepted.add(PlanObstacle.TARGET_EVICTED);
-        }
-        if (stopWrites) {
-            accepted.add(PlanObstacle.WRITES_STOP);
-        }
-        return accepted;
+        return risks.accepted();
     }
 
     /** Whether the plan would begin without a question, although the user has not accepted a loss with {@code --lose-writes}. */
     protected final boolean lacksConsentToLoss() {
-        return yes && !dryRun && !loseWrites;
+        return yes && !dryRun && !risks.loseWrites;
     }
 
     @Override
@@ -264,6 +232,10 @@ public abstract class OperationCommand extends ServerCommand {
         } catch (RefusedException refused) {
             boolean isTransient = refused.reason().what() == PlanObstacle.NOT_WHOLE
                     || refused.reason().what() == PlanObstacle.NO_MEMBER_YET;
+            if (isTransient && movesSlots()) {
+                // the open slots of a running move are no damage
+                requireNoOtherProgram(session);
+            }
             if (!isTransient || System.nanoTime() > deadlineNanos) {
                 throw refused;
             }
@@ -297,13 +269,13 @@ public abstract class OperationCommand extends ServerCommand {
         // until the plan begins, Ctrl-C prints that nothing was changed
         try (SafeStop untilBegun = new SafeStop(() -> {}, "nothing was changed.", Duration.ZERO)) {
             ClusterGateway gateway = context(session).gateway();
-            if (yes && !stopWrites) {
+            if (yes && !risks.stopWrites) {
                 planned.requireNo(Harm.STOP_WRITES, gateway);
             }
             if (lacksConsentToLoss()) {
                 planned.requireNo(Harm.LOSE_WRITES, gateway);
             }
-            if (yes && !evict) {
+            if (yes && !risks.evict) {
                 planned.requireNo(Harm.EVICT, gateway);
             }
             if (!yes) {
@@ -315,10 +287,28 @@ public abstract class OperationCommand extends ServerCommand {
             if (!yes && !isConfirmed()) {
                 return console.failed("nothing was changed; --yes begins without asking.");
             }
-            if (!yes) {
-                requireUnchanged(session, planned);
+            try (ClusterLock lock = lockOption.take(session, planned.plan())) {
+                if (!yes) {
+                    requireUnchanged(session, planned);
+                } else if (LockClaim.isNeededFor(planned.plan())) {
+                    requireStillFitting(session, planned);
+                }
+                return execute(session, planned, lock, untilBegun);
             }
-            return execute(session, planned, untilBegun);
+        }
+    }
+
+    /** Refuses if another program is changing slots or members. */
+    protected final void requireNoOtherProgram(Session session) {
+        lockOption.requireFree(session);
+    }
+
+    /** Another program may have finished between the survey and the lock. */
+    private void requireStillFitting(Session session, PreviewedPlan planned) {
+        if (planned.plan().kind() == PlanKind.CREATE) {
+            requireUnchanged(session, planned);
+        } else if (!session.answers().isEmpty()) {
+            Preflight.require(planned.plan(), session.refreshAnswering().views());
         }
     }
 
@@ -349,6 +339,9 @@ public abstract class OperationCommand extends ServerCommand {
     }
 
     private void requireAccess(Session session, PreviewedPlan planned) {
+        if (LockClaim.isNeededFor(planned.plan())) {
+            requireNoOtherProgram(session);
+        }
         try {
             Preflight.requireAccess(context(session), planned.plan(), planned.topology(), planned.method());
         } catch (RefusedException refused) {
@@ -368,7 +361,8 @@ public abstract class OperationCommand extends ServerCommand {
         }
     }
 
-    private int execute(Session session, PreviewedPlan planned, SafeStop untilBegun) throws IOException {
+    private int execute(Session session, PreviewedPlan planned, ClusterLock lock, SafeStop untilBegun)
+            throws IOException {
         OperationContext context = prepare(session);
         Plan plan = planned.plan();
         ClusterTopology now = planned.topology();
@@ -379,6 +373,7 @@ public abstract class OperationCommand extends ServerCommand {
         try (OperationRun run = OperationRun.begin(
                 context, environment.journals(console::warn), plan, now, options, planned.pace(), report)) {
             untilBegun.close();
+            run.guardBy(lock);
             if (yes) {
                 PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
                 run.slowerMoveRisk().map(words::risk).ifPresent(console::warn);
@@ -389,15 +384,7 @@ public abstract class OperationCommand extends ServerCommand {
                 return isFailedCreate ? clear(session, run) : OperationReport.cancelIfNothingChanged(run, end);
             });
         } catch (RefusedException refused) {
-            String hint = switch (refused.reason().what()) {
-                case PlanObstacle.KEY_STALLS -> " Nothing was changed; --big-keys moves it all the same.";
-                case PlanObstacle.TARGET_EVICTS, PlanObstacle.TARGET_FILLS, PlanObstacle.IMPORT_EVICTS ->
-                    " Nothing was changed; --evict moves them all the same.";
-                case PlanObstacle.SERVER_FORGOTTEN ->
-                    " Nothing was changed; if it is gone for good, run sentinel reset --forget-servers.";
-                default -> "";
-            };
-            throw planned.withAddresses(refused, hint);
+            throw planned.withAddresses(refused, RiskOptions.hint(refused));
         }
     }
 
@@ -459,37 +446,11 @@ public abstract class OperationCommand extends ServerCommand {
     /** A command that may move keys, and therefore has {@code --throttle}. */
     public abstract static class Throttled extends OperationCommand {
         @Mixin
-        private final Pace throttle = new Pace();
+        private final PaceOption throttle = new PaceOption();
 
         @Override
         PreviewedPlan withOptions(PreviewedPlan planned) {
             return planned.at(throttle.pace);
-        }
-    }
-
-    /** The {@code --throttle} option: how many keys may move per second, like the pace setting in the window. */
-    static final class Pace {
-        @Option(
-                names = "--throttle",
-                paramLabel = "KEYS/S",
-                converter = Converter.class,
-                description = {
-                    "Maximum number of keys moved per second, 0 for no limit (default).",
-                    "Atomic slot migration ignores it. The plan says where."
-                })
-        OperationPace pace = OperationPace.FULL;
-
-        /** Parses a number of keys per second. */
-        static final class Converter implements ITypeConverter<OperationPace> {
-            @Override
-            public OperationPace convert(String text) {
-                try {
-                    return new OperationPace(Long.parseLong(text));
-                } catch (IllegalArgumentException notOne) {
-                    throw new TypeConversionException(
-                            "'" + text + "' is no number of keys per second, such as 5000; 0 is no limit");
-                }
-            }
         }
     }
 }

@@ -34,6 +34,7 @@ import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -265,7 +266,10 @@ final class OperationReport implements OperationListener {
                 obstacle.ifPresentOrElse(
                         why -> console.println("It cannot go on, because " + names.in(why.text()) + "."),
                         () -> remedies(state).forEach(console::println));
-                console.println(nextSteps(state, obstacle.isPresent()));
+                console.println(nextSteps(
+                        state,
+                        obstacle.filter(why -> !(why.what() instanceof LockObstacle))
+                                .isPresent()));
             }
         }
 

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.base.SourceLogin;
+import org.clusterarium.app.engine.connect.ClusterLock;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.backup.DataRestore;
 import org.clusterarium.app.engine.operation.run.JournalFile;
@@ -32,6 +33,7 @@ import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Rollbacks;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
+import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
@@ -87,7 +89,10 @@ public final class ResumeCommand extends ServerCommand {
     private boolean yes;
 
     @Mixin
-    private final OperationCommand.Pace pace = new OperationCommand.Pace();
+    private final PaceOption pace = new PaceOption();
+
+    @Mixin
+    private final LockOption lockOption = new LockOption();
 
     @Mixin
     private final SourceLogin login = new SourceLogin();
@@ -120,7 +125,6 @@ public final class ResumeCommand extends ServerCommand {
 
     /** Continues, rolls back or leaves the operation of this journal. */
     private int end(Session session, ConnectionRequest request, Path path, RunnerOptions options) throws IOException {
-        List<NodeView> views = session.views();
         Plan plan = OperationRun.left(path).operation().plan();
         if (keepTarget
                 && plan.steps().stream().anyMatch(step -> step instanceof PlanStep.ImportKeys keys && keys.replace())) {
@@ -132,17 +136,21 @@ public final class ResumeCommand extends ServerCommand {
         session.sentinels();
         PlainNames names = new PlainNames(session.topology(), plan.nodes());
         if (dryRun && !rollsBack) {
-            return withLeaveHint(names, () -> printRemaining(path, views, plan));
+            return withLeaveHint(names, () -> printRemaining(path, session.views(), plan));
         }
         if (dryRun) {
-            return withLeaveHint(names, () -> printRollback(session, path, views));
+            return withLeaveHint(names, () -> printRollback(session, path, session.views()));
         }
 
         environment.logInAtSource(session, request, plan);
 
         OperationReport report = new OperationReport(console, environment, names);
         try (OperationRun run =
-                OperationRun.reopen(session.context(environment.backups()), path, options, pace.pace, report)) {
+                        OperationRun.reopen(session.context(environment.backups()), path, options, pace.pace, report);
+                ClusterLock lock = lockOption.take(session, plan)) {
+            run.guardBy(lock);
+            // another program may have finished between the survey and the lock
+            List<NodeView> views = (LockClaim.isNeededFor(plan) ? session.refreshAnswering() : session).views();
             if (spec.commandLine().getParseResult().hasMatchedOption("--throttle")) {
                 run.setPace(pace.pace);
             }

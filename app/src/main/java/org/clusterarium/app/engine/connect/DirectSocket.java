@@ -254,10 +254,10 @@ public final class DirectSocket implements KeyWriter {
         return reader.read(in, into, from, length);
     }
 
-    /** Whether the server has ended a connection on which no reply is due. Takes a millisecond, and changes the timeout. */
-    private boolean hasEnded() {
+    /** Whether the server has ended a connection on which no reply is due. Waits for this long, and changes the timeout. */
+    boolean endsWithin(long millis) {
         try {
-            timeout(1);
+            timeout(millis);
             fill();
             return true;
         } catch (IOException e) {
@@ -335,7 +335,7 @@ public final class DirectSocket implements KeyWriter {
 
         /** Drops an idle connection that the server has closed in the meantime, for example by a restart. */
         synchronized void dropIfEnded() {
-            if (socket != null && socket.hasEnded()) {
+            if (socket != null && socket.endsWithin(1)) {
                 disconnect();
             }
         }

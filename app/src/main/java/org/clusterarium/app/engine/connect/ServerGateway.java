@@ -31,6 +31,7 @@ import org.clusterarium.model.deployment.SecretLabels;
 import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.Verdict;
+import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -172,6 +173,12 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
         options.listener().sendingAll(List.of(Exchange.poll(exchanges.nextNumber(), mode, server, command)));
         return Optional.of(Subscription.begin(options, server, command, onMessage));
+    }
+
+    @Override
+    public ClusterLock lock(List<NodeAddress> servers, LockClaim claim, boolean takesFromSilent) {
+        requireOperating(NodeCommand.of("CLIENT", "SETNAME"));
+        return ClusterLock.take(LockLink.to(servers, options, exchanges), claim, takesFromSilent);
     }
 
     /** {@inheritDoc} Its commands are logged as polls. */

@@ -1,12 +1,15 @@
 package org.clusterarium.app.engine.connect;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.plan.LockClaim;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** The gateways of a session, as operations need them. */
@@ -38,6 +41,18 @@ public interface WorkGateway extends DataSource {
     default Optional<Subscription> subscribe(
             NodeAddress server, NodeCommand command, BiConsumer<String, String> onMessage) {
         return Optional.empty();
+    }
+
+    /**
+     * Takes the lock that lets one program at a time change slots and members. Blocks. A gateway whose servers no other program can reach takes none.
+     *
+     * @param servers the addresses at which they are reachable
+     * @param takesFromSilent whether to end the connections of a holder that is silent
+     * @throws ClusterLock.HeldException if another program has it
+     * @throws RefusedException if no server can be reached, or one keeps the connection of the silent holder
+     */
+    default ClusterLock lock(List<NodeAddress> servers, LockClaim claim, boolean takesFromSilent) {
+        return ClusterLock.NONE;
     }
 
     /** Receives a stream of bytes in chunks of any size. */

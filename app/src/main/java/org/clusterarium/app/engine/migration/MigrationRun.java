@@ -176,7 +176,7 @@ public final class MigrationRun implements Migration {
         try {
             if (checkReadyToSwitch(current, wanted)) {
                 isSwitching = true;
-                switchNow(current, wanted);
+                SwitchLock.during(from.side(), to.side(), () -> switchNow(current, wanted));
                 pendingSwitch.set(null);
                 wanted.done.complete(null);
             }

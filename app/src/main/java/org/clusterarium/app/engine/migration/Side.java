@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.ClusterLock;
 import org.clusterarium.app.engine.connect.DirectSocket;
 import org.clusterarium.app.engine.connect.FailureText;
 import org.clusterarium.app.engine.connect.ServerGateway;
@@ -33,6 +34,7 @@ import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.operation.Distance;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -400,6 +402,11 @@ public final class Side {
     }
 
     /** The audit log cannot be written, so nothing may be changed. */
+    /** Takes the lock at the servers that have answered last. */
+    ClusterLock lock(LockClaim claim) {
+        return gateway.lock(lastLayout.servers(), claim, false);
+    }
+
     private static MigrationException notLogged(IllegalStateException failure) {
         return new MigrationException(Kind.NOT_LOGGED, String.valueOf(failure.getMessage()));
     }

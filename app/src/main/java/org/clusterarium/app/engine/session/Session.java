@@ -95,6 +95,17 @@ public record Session(
         return with(List.of());
     }
 
+    /** Asks those nodes once more that have answered. Unlike {@link #refresh}, it does not wait for a silent node again. */
+    public Session refreshAnswering() {
+        List<NodeObservation> observations = new Survey(gateway.forPolling(), gateway.routes())
+                .without(troubles.stream()
+                        .map(Trouble::node)
+                        .filter(node -> !addresses().contains(node))
+                        .toList())
+                .of(addresses(), watching.known());
+        return new Session(gateway, secrets, observations, troubles, troublesNow, watching);
+    }
+
     /** Asks the known nodes again, and also these further nodes. */
     public Session with(List<NodeAddress> more) {
         return of(Stream.of(

@@ -43,6 +43,7 @@ public final class Survey {
     private final ProviderReplicas hidden;
     private final Map<NodeAddress, NodeObservation> answers = new LinkedHashMap<>();
     private ClusterTopology polled = ClusterTopology.EMPTY;
+    private List<NodeAddress> skipped = List.of();
 
     /** @param gateway a gateway that takes reachable addresses */
     public Survey(ClusterGateway gateway, AddressMap routes) {
@@ -57,6 +58,12 @@ public final class Survey {
         return this;
     }
 
+    /** Leaves out these reachable addresses, even if a node lists them. */
+    public Survey without(List<NodeAddress> silent) {
+        skipped = silent.stream().map(NodeAddress::withoutBus).toList();
+        return this;
+    }
+
     /** The answers of all nodes that gave one, the seeds' first. */
     public List<NodeObservation> of(List<NodeAddress> seeds) {
         return of(seeds, SentinelReports.EMPTY);
@@ -64,7 +71,7 @@ public final class Survey {
 
     /** The answers of all nodes that gave one. A server with several addresses appears under the one that these Sentinels use. */
     public List<NodeObservation> of(List<NodeAddress> seeds, SentinelReports sentinels) {
-        Set<NodeAddress> asked = new LinkedHashSet<>();
+        Set<NodeAddress> asked = new LinkedHashSet<>(skipped);
         Collection<NodeAddress> next =
                 seeds.stream().map(NodeAddress::withoutBus).distinct().toList();
         while (!next.isEmpty() && asked.size() < MAX_NODES) {

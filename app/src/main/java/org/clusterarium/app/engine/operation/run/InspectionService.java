@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.operation.run;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
@@ -31,8 +32,10 @@ import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
 import org.clusterarium.model.preview.MoveContents;
@@ -59,6 +62,17 @@ record InspectionService(
     @Override
     public CompletionStage<ClusterSurvey> survey(Set<Measure> measures, SurveyProgress progress) {
         return tasks.submit(() -> files.addTo(session.survey(measures, progress), isOperating.getAsBoolean()));
+    }
+
+    @Override
+    public CompletionStage<Optional<Reason>> lockHolder() {
+        return tasks.submit(() -> PlanLock.of(session)
+                .holder()
+                .map(holder -> isOperating.getAsBoolean()
+                                && holder.claim().process()
+                                        == ProcessHandle.current().pid()
+                        ? Reason.of(LockObstacle.UNDER_WAY)
+                        : holder.refusal()));
     }
 
     @Override

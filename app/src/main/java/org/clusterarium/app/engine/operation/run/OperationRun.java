@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.ClusterLock;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
@@ -44,16 +45,12 @@ import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs one operation from its first step to its end, across pauses and failures. All plans are carried out through this class.
  * Its journal stays open and locked until it is closed. {@link #run()} and {@link #resume} block; all other methods may be called from any thread.
  */
 public final class OperationRun implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(OperationRun.class);
-
     private final OperationContext context;
     private final JournalFile journal;
     private final RunnerOptions options;
@@ -65,6 +62,7 @@ public final class OperationRun implements AutoCloseable {
     private volatile @Nullable OperationRunner runner;
     private volatile OperationPace pace;
     private volatile boolean stopWanted;
+    private volatile ClusterLock lock = ClusterLock.NONE;
     private volatile Optional<Reason> problem = Optional.empty();
 
     /** Atomic migrations and failovers that have not ended in {@link #settle}. */
@@ -223,7 +221,7 @@ public final class OperationRun implements AutoCloseable {
 
     /** Prepares the first attempt. */
     Attempt attempt(ClusterTopology now) {
-        stopWanted = false;
+        stopWanted = lock.isLost();
         progress.resetCarryOver();
         carriedOut = state.operation().steps().stream()
                 .collect(Collectors.toMap(OperationStep::number, OperationStep::step));
@@ -239,7 +237,7 @@ public final class OperationRun implements AutoCloseable {
 
     /** Prepares an attempt that resumes after a pause, failure or interruption. */
     Attempt attempt(List<NodeView> views) {
-        stopWanted = false;
+        stopWanted = lock.isLost();
         progress.resetCarryOver();
         return nextAttempt(views);
     }
@@ -303,6 +301,7 @@ public final class OperationRun implements AutoCloseable {
                 rollbackListener);
         try {
             doubts.forEach(doubt -> back.markUnverified(0, doubt));
+            back.guardBy(lock);
             cancel();
             return back;
         } catch (IOException | RuntimeException e) {
@@ -398,6 +397,15 @@ public final class OperationRun implements AutoCloseable {
                 : recovery(views).takenSlots();
     }
 
+    /** Makes the following attempts stop at the next safe point if this lock is lost. The caller releases it. */
+    public void guardBy(ClusterLock held) {
+        lock = held;
+        held.setOnLoss(why -> {
+            problem = Optional.of(why);
+            pause();
+        });
+    }
+
     /** Asks for a stop at the next safe point, also while an attempt is being prepared. */
     public void pause() {
         stopWanted = true;
@@ -486,14 +494,5 @@ public final class OperationRun implements AutoCloseable {
     @Override
     public void close() throws IOException {
         journal.close();
-    }
-
-    /** Closes this run, and only logs a failure. */
-    void closeQuietly() {
-        try {
-            close();
-        } catch (IOException e) {
-            LOG.warn("The journal {} could not be closed", journal(), e);
-        }
     }
 }

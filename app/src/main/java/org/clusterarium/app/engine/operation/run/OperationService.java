@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.clusterarium.app.engine.connect.ClusterLock;
 import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.app.engine.monitor.poll.SessionWork;
 import org.clusterarium.app.engine.operation.OperationContext;
@@ -28,6 +29,7 @@ import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Rollbacks;
 import org.clusterarium.model.operation.UnfinishedOperation;
+import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -53,6 +55,7 @@ public final class OperationService implements SessionWork {
     private final OperationContext context;
     private final OperationJournals journals;
     private final SessionFiles files;
+    private final SessionLock locks;
     private final BackgroundTasks tasks = new BackgroundTasks();
     private final InspectionService inspection;
     /** Lock that keeps an operation from being resumed and cancelled at the same time. */
@@ -71,6 +74,7 @@ public final class OperationService implements SessionWork {
         this.session = session;
         this.context = context;
         this.journals = journals;
+        locks = new SessionLock(session);
         files = new SessionFiles(session, journals);
         inspection = new InspectionService(
                 session,
@@ -112,7 +116,15 @@ public final class OperationService implements SessionWork {
             Preflight.require(next, inspection.views());
             stopWaitingForFailover(failed);
             synchronized (controlLock) {
-                failed.abandon(failed.settle(inspection.views(), inspection::views));
+                try (ClusterLock _ = locks.take(failed.state().operation().plan())) {
+                    failed.abandon(failed.settle(inspection.views(), inspection::views));
+                } catch (ClusterLock.HeldException held) {
+                    if (LockClaim.isNeededFor(next)) {
+                        throw held;
+                    }
+                    // a failover must not wait, and the slots are the other program's now
+                    failed.cancel();
+                }
                 closeIfOver(failed);
             }
         }
@@ -120,6 +132,13 @@ public final class OperationService implements SessionWork {
     }
 
     private OperationProgress startNext(Plan plan, OperationPace pace, MoveMethod method) throws IOException {
+        // before the lock, because the journal tells more about an operation of this computer
+        journals.requireNoUnfinished(plan.madeFor().nodes()::contains, plan.kind());
+        return locks.launch(plan, lock -> startNext(plan, pace, method, lock));
+    }
+
+    private OperationProgress startNext(Plan plan, OperationPace pace, MoveMethod method, ClusterLock lock)
+            throws IOException {
         List<NodeView> views = inspection.views();
         ClusterTopology now = MergedView.of(views);
         journals.requireNoUnfinished(node -> now.node(node).isPresent(), plan.kind());
@@ -142,22 +161,23 @@ public final class OperationService implements SessionWork {
                                 .toList())
                 .orElse(List.of());
         OperationRun next = OperationRun.begin(context, journals, plan, now, options, pace, OperationListener.NONE);
-        return launchOrRelease(next, () -> {
+        return launchOrRelease(next, lock, () -> {
             doubts.forEach(doubt -> next.markUnverified(0, doubt));
             return next.attempt(now);
         });
     }
 
     /** Releases the journal if no attempt can be prepared. The user can then resume the operation once the cause is fixed. */
-    private OperationProgress launchOrRelease(OperationRun operation, Supplier<OperationRun.Attempt> preparation) {
+    private OperationProgress launchOrRelease(
+            OperationRun operation, ClusterLock lock, Supplier<OperationRun.Attempt> preparation) {
         OperationRun.Attempt attempt;
         try {
             attempt = preparation.get();
         } catch (RuntimeException refused) {
-            operation.closeQuietly();
+            closeQuietly(operation);
             throw refused;
         }
-        return launch(operation, attempt);
+        return launch(operation, lock, attempt);
     }
 
     @Override
@@ -198,10 +218,17 @@ public final class OperationService implements SessionWork {
     private OperationProgress resumeRun(OperationRun operation) throws IOException, InterruptedException {
         requireMayChange();
         stopWaitingForFailover(operation);
-        List<NodeView> views = inspection.views();
-        synchronized (controlLock) {
-            return operation.isOver() ? operation.progress() : launch(operation, operation.attempt(views));
-        }
+        return locks.launch(operation.state().operation().plan(), lock -> {
+            List<NodeView> views = inspection.views();
+            synchronized (controlLock) {
+                if (operation.isOver()) {
+                    lock.close();
+                    return operation.progress();
+                }
+                operation.guardBy(lock);
+                return launch(operation, lock, operation.attempt(views));
+            }
+        });
     }
 
     /** Stops a failed operation from waiting for a failover, because the user has decided otherwise. */
@@ -271,36 +298,46 @@ public final class OperationService implements SessionWork {
     @Override
     public CompletionStage<OperationProgress> resumeUnfinished(String id, OperationPace pace) {
         return startExclusively(() -> {
-            List<NodeView> views = inspection.views();
-            OperationRun operation = reopen(id, MergedView.of(views), pace);
-            return launchOrRelease(operation, () -> operation.attempt(views));
+            Path journal = unfinishedJournal(id);
+            return locks.launch(planOf(journal), lock -> {
+                List<NodeView> views = inspection.views();
+                OperationRun operation = reopen(journal, pace);
+                return launchOrRelease(operation, lock, () -> operation.attempt(views));
+            });
         });
     }
 
     @Override
     public CompletionStage<OperationProgress> rollBackUnfinished(String id, OperationPace pace) {
         return startExclusively(() -> {
-            List<NodeView> found = inspection.views();
-            try (OperationRun operation = reopen(id, MergedView.of(found), pace)) {
-                List<NodeView> views = operation.settle(found, inspection::views);
-                ClusterTopology now = MergedView.of(views);
-                Recovery recovery = operation.recovery(views);
-                if (Rollbacks.reversed(recovery, views).isEmpty()) {
-                    operation.abandon(views);
-                    return operation.progress();
-                }
-                OperationRun back = operation.beginRollback(journals, recovery, now, OperationListener.NONE);
-                return launchOrRelease(back, () -> back.attempt(now));
-            }
+            Path journal = unfinishedJournal(id);
+            return locks.launch(planOf(journal), lock -> rollBack(journal, pace, lock));
         });
+    }
+
+    private OperationProgress rollBack(Path journal, OperationPace pace, ClusterLock lock) throws IOException {
+        try (OperationRun operation = reopen(journal, pace)) {
+            List<NodeView> views = operation.settle(inspection.views(), inspection::views);
+            ClusterTopology now = MergedView.of(views);
+            Recovery recovery = operation.recovery(views);
+            if (Rollbacks.reversed(recovery, views).isEmpty()) {
+                operation.abandon(views);
+                lock.close();
+                return operation.progress();
+            }
+            OperationRun back = operation.beginRollback(journals, recovery, now, OperationListener.NONE);
+            return launchOrRelease(back, lock, () -> back.attempt(now));
+        }
     }
 
     @Override
     public CompletionStage<Void> abandon(String id) {
         return tasks.submit(() -> {
-                    List<NodeView> views = inspection.views();
-                    try (OperationRun operation = reopen(id, MergedView.of(views), OperationPace.FULL)) {
-                        operation.abandon(operation.settle(views, inspection::views));
+                    Path journal = unfinishedJournal(id);
+                    try (OperationRun operation = reopen(journal, OperationPace.FULL);
+                            ClusterLock _ =
+                                    locks.take(operation.state().operation().plan())) {
+                        operation.abandon(operation.settle(inspection.views(), inspection::views));
                         return operation.state();
                     }
                 })
@@ -332,13 +369,13 @@ public final class OperationService implements SessionWork {
             Thread.currentThread().interrupt();
         }
         if (last != null) {
-            last.closeQuietly();
+            closeQuietly(last);
         }
         tasks.shutdown();
     }
 
     /** Makes the operation the latest one, and runs its steps on a new thread. */
-    private OperationProgress launch(OperationRun operation, OperationRun.Attempt attempt) {
+    private OperationProgress launch(OperationRun operation, ClusterLock lock, OperationRun.Attempt attempt) {
         Thread thread = Thread.ofPlatform().name("operation").daemon().unstarted(() -> {
             try {
                 attempt.run();
@@ -346,32 +383,35 @@ public final class OperationService implements SessionWork {
                 LOG.warn("The operation {} stopped", operation.journal().getFileName(), e);
                 operation.problem(Optional.of(Reason.of(e)));
             } finally {
-                onAttemptEnded(operation);
+                onAttemptEnded(operation, lock);
             }
         });
         synchronized (this) {
             if (closed || runnerThread != null) {
-                operation.closeQuietly();
+                closeQuietly(operation);
                 throw new RefusedException(closed ? PlanObstacle.CONNECTION_CLOSED : LockObstacle.UNDER_WAY);
             }
             OperationRun before = run;
             if (before != null && before != operation) {
-                before.closeQuietly();
+                closeQuietly(before);
             }
             run = operation;
             runnerThread = thread;
         }
         operation.problem(Optional.empty());
+        operation.guardBy(lock);
         session.guide().starting(operation.state().operation().plan());
         thread.start();
         return operation.progress();
     }
 
-    private void onAttemptEnded(OperationRun operation) {
+    private void onAttemptEnded(OperationRun operation, ClusterLock lock) {
         synchronized (this) {
+            locks.ending(lock);
             runnerThread = null;
         }
         closeIfOver(operation);
+        lock.close();
         files.note(operation.state());
         session.guide().stopped(operation.state());
         session.guide().refresh();
@@ -379,7 +419,15 @@ public final class OperationService implements SessionWork {
 
     private void closeIfOver(OperationRun operation) {
         if (operation.isOver()) {
-            operation.closeQuietly();
+            closeQuietly(operation);
+        }
+    }
+
+    private static void closeQuietly(OperationRun operation) {
+        try {
+            operation.close();
+        } catch (IOException e) {
+            LOG.warn("The journal {} could not be closed", operation.journal(), e);
         }
     }
 
@@ -413,10 +461,18 @@ public final class OperationService implements SessionWork {
         }
     }
 
-    private OperationRun reopen(String id, ClusterTopology now, OperationPace pace) throws IOException {
-        for (Path path : journals.unfinished(now)) {
+    private OperationRun reopen(Path journal, OperationPace pace) throws IOException {
+        return OperationRun.reopen(context, journal, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
+    }
+
+    private static Plan planOf(Path journal) throws IOException {
+        return OperationRun.left(journal).operation().plan();
+    }
+
+    private Path unfinishedJournal(String id) throws IOException {
+        for (Path path : journals.unfinished(MergedView.of(inspection.views()))) {
             if (JournalFile.id(path).equals(id)) {
-                return OperationRun.reopen(context, path, RunnerOptions.DEFAULT, pace, OperationListener.NONE);
+                return path;
             }
         }
         throw new RefusedException(PlanObstacle.NOT_LEFT, id);

@@ -35,6 +35,7 @@ import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -116,6 +117,41 @@ class OperationServiceTest {
             run(operations, UndoPlanner.undo(done.plan(), done.before()).plan());
             assertThat(slots(operations, second)).isEqualTo(SHARE);
             assertThat(keys(cluster)).isEqualTo(KEYS);
+        }
+    }
+
+    @Test
+    void onlyARunningOperationHasTheLockAndAnotherWindowIsToldWhoHasIt() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                RemoteSession session = open(cluster.addresses());
+                RemoteSession elsewhere = TestOperations.open(folder.resolve("elsewhere"), cluster.addresses())) {
+            fill(cluster);
+            session.switchMode(ConnectionMode.OPERATE, "");
+            elsewhere.switchMode(ConnectionMode.OPERATE, "");
+            Operations mine = session.operations().orElseThrow();
+            Operations theirs = elsewhere.operations().orElseThrow();
+            Plan other = reshard(picture(theirs), id(cluster, 2), id(cluster, 0));
+
+            done(mine.start(reshard(picture(mine), id(cluster, 0), id(cluster, 1)), new OperationPace(5)));
+            Await.until(
+                    "the lock shows",
+                    () -> done(theirs.inspection().lockHolder()).isPresent());
+            assertThatThrownBy(() -> done(theirs.start(other, OperationPace.FULL)))
+                    .hasMessageContaining("process " + ProcessHandle.current().pid());
+            assertThat(theirs.current()).isEmpty();
+
+            mine.pause();
+            mine.setPace(OperationPace.FULL);
+            awaitPhase(mine, OperationPhase.PAUSED);
+            Await.until(
+                    "the lock is free",
+                    () -> done(theirs.inspection().lockHolder()).isEmpty());
+            done(theirs.start(other, new OperationPace(5)));
+            mine.resume();
+            Await.until("the resume is refused", () -> now(mine).problem().isPresent());
+            assertThat(now(mine).problem().orElseThrow().what()).isEqualTo(LockObstacle.LOCK_HELD);
+            theirs.setPace(OperationPace.FULL);
+            awaitPhase(theirs, OperationPhase.DONE);
         }
     }
 
