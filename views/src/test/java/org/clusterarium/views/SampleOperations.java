@@ -77,6 +77,7 @@ public final class SampleOperations implements Operations, Inspection {
     private final Map<NodeAddress, EmptyNode> candidates = new LinkedHashMap<>();
     private final List<CompletableFuture<ClusterSurvey>> held = new ArrayList<>();
     private List<UnfinishedOperation> left = List.of();
+    private List<Risk> risksOfAtomic = List.of();
     private List<Risk> risks = List.of();
     private Optional<RefusedException> refusalOfContents = Optional.empty();
     private SortedMap<Integer, Long> databases = new TreeMap<>(Map.of(0, 12_345L));
@@ -239,11 +240,24 @@ public final class SampleOperations implements Operations, Inspection {
     }
 
     @Override
-    public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
+    public CompletionStage<Boolean> canMoveAtomically(Plan plan) {
+        return CompletableFuture.completedFuture(!risksOfAtomic.isEmpty());
+    }
+
+    @Override
+    public CompletionStage<MoveContents> contents(Plan plan, MoveMethod method, SurveyProgress progress) {
         if (refusalOfContents.isPresent()) {
             return CompletableFuture.failedFuture(refusalOfContents.get());
         }
-        return holding ? new CompletableFuture<>() : CompletableFuture.completedFuture(MoveContents.ofRisks(risks));
+        return holding
+                ? new CompletableFuture<>()
+                : CompletableFuture.completedFuture(
+                        MoveContents.ofRisks(method == MoveMethod.ATOMIC ? risksOfAtomic : risks));
+    }
+
+    /** The servers have atomic migration from now on, with these risks. */
+    public void offerAtomic(Risk... found) {
+        risksOfAtomic = List.of(found);
     }
 
     /** The servers cannot carry out any plan from now on. */
@@ -340,7 +354,7 @@ public final class SampleOperations implements Operations, Inspection {
 
     @Override
     public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method) {
-        asked.add("start " + plan.kind() + " " + pace.keysPerSecond());
+        asked.add("start " + plan.kind() + " " + pace.keysPerSecond() + (method == MoveMethod.ATOMIC ? " atomic" : ""));
         return refusal.isPresent() ? failed() : begin(plan, pace);
     }
 

@@ -45,7 +45,10 @@ public interface Inspection {
      *
      * @param progress counts the inspected keys
      */
-    CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress);
+    CompletionStage<MoveContents> contents(Plan plan, MoveMethod method, SurveyProgress progress);
+
+    /** Asks whether both ends of each move of a plan have the same atomic migration. */
+    CompletionStage<Boolean> canMoveAtomically(Plan plan);
 
     /** Asks all nodes what is slow, busy or different. */
     <T> CompletionStage<T> investigate(Function<Investigator, T> questions);

@@ -72,7 +72,12 @@ final class FrozenOperations implements Operations, Inspection {
     }
 
     @Override
-    public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
+    public CompletionStage<Boolean> canMoveAtomically(Plan plan) {
+        return CompletableFuture.completedFuture(false);
+    }
+
+    @Override
+    public CompletionStage<MoveContents> contents(Plan plan, MoveMethod method, SurveyProgress progress) {
         return CompletableFuture.completedFuture(new MoveContents(
                 FrozenSurvey.at(lab, Set.of(Measure.KEYS, Measure.BYTES))
                         .picture()

@@ -5,17 +5,31 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.moment.MomentViewModel;
 
 /** Tells whether a cluster has changed in a way that matters to a survey or a staged plan. Pure. */
 final class ClusterChanges {
     /** A survey stays valid while no node's key count differs from it by more than this share. */
     private static final double TYPICAL_GROWTH = 0.1;
 
+    /** An older survey is repeated before planning, in microseconds. */
+    static final long FRESH_MICROS = 60_000_000;
+
     private ClusterChanges() {}
+
+    /** Whether a survey is recent and still matches the cluster as the window sees it. */
+    static boolean isFresh(ClusterSurvey seen, MomentViewModel moment) {
+        return moment.deployment()
+                        .get()
+                        .filter(shown -> shown.nowMicros() - seen.timeMicros() < FRESH_MICROS)
+                        .isPresent()
+                && matches(seen.picture(), moment.snapshot().get());
+    }
 
     /** Whether a survey still has the members, the failures and the slot map of a snapshot, and key counts that are close enough for a preview. */
     static boolean matches(ClusterPicture surveyed, DeploymentSnapshot now) {

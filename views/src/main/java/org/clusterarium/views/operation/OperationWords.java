@@ -47,6 +47,10 @@ final class OperationWords {
         return messages.get(key, arguments);
     }
 
+    Locale locale() {
+        return messages.locale();
+    }
+
     String name(NodeId node) {
         return names.apply(node);
     }

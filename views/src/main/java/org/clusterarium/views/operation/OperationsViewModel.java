@@ -317,7 +317,9 @@ public final class OperationsViewModel {
         staged.dismissProblem();
         StagedPlan plan = staged.staged().get().orElseThrow();
         startRequest.await(
-                moment.operations().orElseThrow().start(plan.plan(), pace.get()),
+                moment.operations()
+                        .orElseThrow()
+                        .start(plan.plan(), pace.get(), staged.method().method()),
                 begun -> finishStarting(staged::begun),
                 failure -> finishStarting(
                         () -> staged.showProblem(StagingProblem.of(StagingProblem.Kind.NOT_STARTED, failure))));

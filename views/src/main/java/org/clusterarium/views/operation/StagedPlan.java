@@ -34,6 +34,15 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
                 PlanStaleness.of(plan, picture.topology(), picture.facts()::containsKey));
     }
 
+    /** Adds a plan to the staged one if both are drafts. Otherwise it replaces the staged one. */
+    static Plan merged(Optional<Plan> now, Plan plan, ClusterPicture picture) {
+        Optional<PlanDraft> earlier = now.flatMap(PlanDraft::of);
+        Optional<PlanDraft> later = PlanDraft.of(plan);
+        return earlier.isPresent() && later.isPresent()
+                ? earlier.get().with(later.get()).plan(picture)
+                : plan;
+    }
+
     StagedPlan seenWith(DeploymentSnapshot snapshot) {
         // compare with each node's view of itself, as the planner does: other nodes may still name the old owner of a
         // slot

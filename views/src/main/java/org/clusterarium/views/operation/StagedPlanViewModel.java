@@ -23,7 +23,6 @@ import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Rollbacks;
-import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
@@ -46,9 +45,6 @@ import org.clusterarium.views.moment.MomentViewModel;
  * thread and needs no toolkit.
  */
 public final class StagedPlanViewModel {
-    /** An older survey is repeated before planning, in microseconds. */
-    static final long FRESH_MICROS = 60_000_000;
-
     /** A user has read a refusal after this time, in microseconds. */
     private static final long READ_MICROS = 10_000_000;
 
@@ -73,6 +69,7 @@ public final class StagedPlanViewModel {
     private DeploymentSnapshot atProblem = DeploymentSnapshot.EMPTY;
     private final LatestRequest surveyRequest;
     private final SurveyTracker surveyTracker;
+    private final MethodChoice method;
     private Supplier<List<Finding>> findings = List::of;
     private BiFunction<Plan, ClusterSurvey, Plan> replanner = (plan, seen) -> plan;
 
@@ -97,6 +94,9 @@ public final class StagedPlanViewModel {
         surveyRequest = new LatestRequest(windowThread);
         surveyTracker = new SurveyTracker(windowThread);
         keyScanTracker = new SurveyTracker(windowThread);
+        method = new MethodChoice(moment, windowThread);
+        staged.subscribe(shown -> method.follow(shown.map(StagedPlan::plan)));
+        method.atomic().subscribe((before, after) -> previewAgain());
         moment.deployment().subscribe(this::switchDeployment);
         moment.snapshot().subscribe(this::updateStaleness);
         moment.snapshot().subscribe(this::dropOldRefusal);
@@ -108,6 +108,11 @@ public final class StagedPlanViewModel {
     /** What is staged, empty while nothing is. */
     public ReadOnlyObjectProperty<Optional<StagedPlan>> staged() {
         return staged.getReadOnlyProperty();
+    }
+
+    /** How the slots of the staged plan shall move. */
+    public MethodChoice method() {
+        return method;
     }
 
     /** Whether the cluster is being surveyed before something is staged. */
@@ -151,7 +156,7 @@ public final class StagedPlanViewModel {
      * {@link #undo()} reverts.
      */
     public void stage(Plan plan) {
-        edit((now, seen) -> Optional.of(merged(now, plan, seen.picture())));
+        edit((now, seen) -> Optional.of(StagedPlan.merged(now, plan, seen.picture())));
     }
 
     /** Stages a plan together with the survey that it was made from, so that no new survey is needed. */
@@ -340,14 +345,6 @@ public final class StagedPlanViewModel {
         });
     }
 
-    private static Plan merged(Optional<Plan> now, Plan plan, ClusterPicture picture) {
-        Optional<PlanDraft> earlier = now.flatMap(PlanDraft::of);
-        Optional<PlanDraft> later = PlanDraft.of(plan);
-        return earlier.isPresent() && later.isPresent()
-                ? earlier.get().with(later.get()).plan(picture)
-                : plan;
-    }
-
     private void edit(PlanEdit edit) {
         isOnlyResized = false;
         afterResize = Optional.empty();
@@ -361,7 +358,8 @@ public final class StagedPlanViewModel {
         if (surveying.get()) {
             return;
         }
-        if (survey.filter(this::isFresh).isPresent()) {
+        if (survey.filter(seen -> !isSurveyOutdated && ClusterChanges.isFresh(seen, moment))
+                .isPresent()) {
             applyPendingEdits();
         } else {
             moment.resumeSimulation();
@@ -416,6 +414,12 @@ public final class StagedPlanViewModel {
         }
     }
 
+    /** Drops the risks and the refusal of the other method. */
+    private void previewAgain() {
+        problem.set(problem.get().filter(shown -> shown.kind() != StagingProblem.Kind.CANNOT_BEGIN));
+        show(staged.get().map(shown -> StagedPlan.of(shown.plan(), shown.picture(), moment.moveRates())));
+    }
+
     private void show(Optional<StagedPlan> plan) {
         compared = DeploymentSnapshot.EMPTY;
         staged.set(plan);
@@ -435,7 +439,7 @@ public final class StagedPlanViewModel {
         SurveyProgress scanProgress = keyScanTracker.begin();
         scanningKeys.set(!plan.get().moves().isEmpty());
         port.get()
-                .contents(plan.get(), scanProgress)
+                .contents(plan.get(), method.method(), scanProgress)
                 .whenComplete((found, failure) -> windowThread.execute(() -> {
                     if (scanProgress.isWanted()) {
                         stopKeyScan();
@@ -460,15 +464,6 @@ public final class StagedPlanViewModel {
             undoStack.removeLast();
         }
         undoable.set(true);
-    }
-
-    /** Whether a survey is recent and still matches the cluster as the window sees it. */
-    private boolean isFresh(ClusterSurvey seen) {
-        Optional<Deployment> deployment = moment.deployment().get();
-        boolean isYoung = deployment.isPresent() && deployment.get().nowMicros() - seen.timeMicros() < FRESH_MICROS;
-        return isYoung
-                && !isSurveyOutdated
-                && ClusterChanges.matches(seen.picture(), moment.snapshot().get());
     }
 
     /** Notices when the cluster is no longer the one that the plan was made for; the past does not count. */

@@ -36,6 +36,7 @@ final class StagedView extends VBox {
     private final HBox buttons;
     private final Button operate;
     private final PaceControl pace;
+    private final AtomicBox atomic;
     private final Label summary = Parts.paragraph("", "operation-summary");
     private Label surveyProgress = new Label();
     private Pill keysSeen = new Pill("", Tone.INFO);
@@ -53,6 +54,7 @@ final class StagedView extends VBox {
         summary.setId("staged-summary");
         pace = new PaceControl(words);
         pace.setOnChange(model.pace()::set);
+        atomic = new AtomicBox("staged-atomic", words.locale());
         apply = context.button("staged.apply", "mdi2p-play", model::apply, "accent");
         applyHolder = StripContext.holder(apply);
         buttons = StripContext.row(
@@ -61,6 +63,7 @@ final class StagedView extends VBox {
         operate = context.button("staged.operate", "", context.operate());
         operate.setMaxWidth(Double.MAX_VALUE);
         subscription = Subscription.combine(
+                atomic.bind(model.staged().method()),
                 model.staged().staged().subscribe(value -> build()),
                 model.staged().surveying().subscribe(value -> build()),
                 model.staged().counts().subscribe(this::showSurveyProgress),
@@ -89,7 +92,7 @@ final class StagedView extends VBox {
             } else {
                 Region body = new StagedBody(context, plan.get(), counts).scrolled();
                 VBox.setVgrow(body, Priority.ALWAYS);
-                parts.addAll(List.of(body, pace));
+                parts.addAll(List.of(body, pace, atomic));
             }
             plan.get().harms().forEach(harm -> parts.add(consent(harm)));
             // put the operate-mode button above the last row, so that the row stays in place when it disappears

@@ -14,6 +14,8 @@ import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -21,6 +23,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.operation.DragContent;
+import org.clusterarium.views.operation.StagedPlanViewModel;
 import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardView;
 import org.clusterarium.views.wizard.WizardViewModel;
@@ -54,7 +57,7 @@ final class WizardDialogs extends StackPane {
                 window.moment(),
                 window.windowThread(),
                 ForkJoinPool.commonPool(),
-                (plan, survey) -> window.staged().stage(plan, survey),
+                (plan, survey) -> stage(window.staged(), plan, survey),
                 language);
         window.staged().setReplanner(frame::replan);
         setPickOnBounds(false);
@@ -225,5 +228,12 @@ final class WizardDialogs extends StackPane {
                 .filter(any -> now.topology().isUnformed())
                 .map(node -> node.address().withoutBus())
                 .toList();
+    }
+
+    private void stage(StagedPlanViewModel staged, Plan plan, ClusterSurvey survey) {
+        staged.stage(plan, survey);
+        if (!plan.moves().isEmpty()) {
+            staged.method().atomic().set(frame.method().atomic().get());
+        }
     }
 }

@@ -29,6 +29,7 @@ import javafx.util.Subscription;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.TabStops;
+import org.clusterarium.views.operation.AtomicBox;
 import org.clusterarium.views.plan.PlanPreviewView;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,7 @@ public final class WizardView extends StackPane {
     private final PlanPreviewView preview;
     private final Label hint = Parts.paragraph("", "wizard-hint");
     private final VBox previewBox;
+    private final AtomicBox atomic;
     private final VBox box = new VBox();
     private final BorderPane content = new BorderPane();
     private final VBox loading;
@@ -78,6 +80,7 @@ public final class WizardView extends StackPane {
         preview = new PlanPreviewView(language);
         hint.setId("wizard-hint");
         previewBox = Parts.column("wizard-preview", hint, preview);
+        atomic = new AtomicBox("wizard-atomic", language);
         loading = loading();
         failed = failed();
         back = button("back", ButtonBar.ButtonData.BACK_PREVIOUS, viewModel::back);
@@ -101,12 +104,13 @@ public final class WizardView extends StackPane {
         ButtonBar.setButtonData(busy, ButtonBar.ButtonData.LEFT);
         ButtonBar bar = new ButtonBar();
         bar.getButtons().addAll(busy, back, next, cancel);
-        box.getChildren().setAll(head, intro, middle, bar);
+        box.getChildren().setAll(head, intro, middle, atomic, bar);
         box.getStyleClass().addAll("dialog-box", "wizard-box");
         getChildren().setAll(box);
     }
 
     private void subscribe() {
+        subscriptions.add(atomic.bind(viewModel.method()));
         subscriptions.add(viewModel.request().subscribe(this::show));
         subscriptions.add(viewModel.surveyState().subscribe(surveyState -> showSurveyState()));
         subscriptions.add(viewModel.currentPreview().subscribe(this::show));

@@ -36,6 +36,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.operation.MethodChoice;
 import org.clusterarium.views.operation.SurveyTracker;
 import org.clusterarium.views.plan.PlanStory;
 import org.clusterarium.views.plan.PlanStoryBuilder;
@@ -82,6 +83,7 @@ public final class WizardViewModel {
     private final SurveyTracker surveyTracker;
     private final LatestRequest clusterRequests;
     private final LatestRequest drafts;
+    private final MethodChoice method;
     private boolean isPreviewCurrent = true;
     private boolean finishAfterPlanning;
     private Optional<Map.Entry<Plan, WizardRequest>> lastStaged = Optional.empty();
@@ -101,6 +103,7 @@ public final class WizardViewModel {
         clusterRequests = new LatestRequest(windowThread);
         drafts = new LatestRequest(windowThread);
         surveyTracker = new SurveyTracker(windowThread);
+        method = new MethodChoice(moment, windowThread);
         this.windowThread = windowThread;
         this.planning = planning;
         this.staging = staging;
@@ -127,6 +130,7 @@ public final class WizardViewModel {
         wanted.recallFrom(rememberedChoices);
         surveyedMeasures = Set.of();
         page.set(0);
+        method.follow(Optional.empty());
         currentPreview.set(emptyPreview());
         request.set(Optional.of(wanted));
         changes = wanted.revision().subscribe((before, after) -> onChoice());
@@ -232,6 +236,10 @@ public final class WizardViewModel {
     private void show(Preview result) {
         isPreviewCurrent = true;
         currentPreview.set(result);
+        // the choice outlasts a field that is invalid while the user types
+        if (result.draft() instanceof WizardDraft.Planned(Plan plan)) {
+            method.follow(Optional.of(plan));
+        }
         if (finishAfterPlanning) {
             request.get().ifPresent(this::finish);
         }
@@ -367,6 +375,11 @@ public final class WizardViewModel {
         boolean isLab = moment.deployment().get().flatMap(Deployment::lab).isPresent();
         return wanted.texts()
                 .get(isLab && wanted.texts().has("intro.lab") ? "intro.lab" : differs ? "intro.servers" : "intro");
+    }
+
+    /** How the slots of the plan shall move. It holds until the next wizard opens. */
+    public MethodChoice method() {
+        return method;
     }
 
     /** The wizard that is open. */

@@ -26,7 +26,7 @@ class ApplyAfterTypingTest {
     void applyWhileTheNumberWaitsForASurvey() {
         moment.deployment().set(Optional.of(sample));
         staged.stageSlots(SlotSet.of(new SlotRange(100, 199)), SampleDeployment.HOST02_6381);
-        sample.setNow(SampleDeployment.START + 2 * StagedPlanViewModel.FRESH_MICROS);
+        sample.setNow(SampleDeployment.START + 2 * ClusterChanges.FRESH_MICROS);
         port.hold();
         staged.resize(staged.staged().get().orElseThrow().plan().moves().getFirst(), 30);
         operations.apply();

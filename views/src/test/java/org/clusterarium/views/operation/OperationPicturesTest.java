@@ -24,6 +24,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ConfigurationPlanner;
 import org.clusterarium.model.plan.DeploymentIdentity;
@@ -91,6 +92,21 @@ class OperationPicturesTest {
     @Test
     void stagedLightChinese() {
         picture("operation-staged-light-zh", Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, 100, this::stageBigKeys);
+    }
+
+    private void stageAtomic(WindowViewModel window) {
+        port.offerAtomic(
+                new Risk.ByServers(FIRST.plus(SECOND)),
+                new Risk.AtomicDefect("Valkey 9.1.2", Reason.of(AtomicObstacle.DEFECT_PENDING), "Valkey 9.1.5"),
+                new Risk.AtomicDefect("Valkey 9.1.2", Reason.of(AtomicObstacle.DEFECT_TRANSACTIONS), ""));
+        stage(window);
+        window.staged().method().atomic().set(true);
+    }
+
+    @Test
+    void stagedAtomic() {
+        picture("operation-atomic-dark", Theme.DARK, Locale.ENGLISH, 100, this::stageAtomic);
+        picture("operation-atomic-light-zh", Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, 100, this::stageAtomic);
     }
 
     @Test

@@ -195,7 +195,7 @@ class StagedPlanViewModelTest {
 
         staged.clear();
         port.hold();
-        sample.setNow(SampleDeployment.START + 2 * StagedPlanViewModel.FRESH_MICROS);
+        sample.setNow(SampleDeployment.START + 2 * ClusterChanges.FRESH_MICROS);
         staged.stageSlots(SOME, HOST03_6381);
         staged.clear();
         port.release();

@@ -10,6 +10,8 @@ import java.util.concurrent.TimeoutException;
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -18,6 +20,8 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
@@ -115,6 +119,19 @@ class WizardWindowTest {
                         window.staged().staged().get().orElseThrow().plan().kind()))
                 .isEqualTo(PlanKind.REMOVE_NODE);
         assertThat(operations.started()).isEmpty();
+    }
+
+    @Test
+    void theChoiceOfAtomicMigrationReachesTheStagedPlan() throws TimeoutException {
+        operations.offerAtomic(new Risk.ByServers(SlotSet.ALL));
+        openByDelete();
+        until(() -> find("#wizard-atomic").isVisible());
+
+        FxStage.onFx(() -> ((CheckBox) find("#wizard-atomic")).fire());
+        FxStage.picture(stage, "wizard-atomic");
+        FxStage.onFx(() -> ((Button) find("#wizard-next")).fire());
+
+        until(() -> stage.getScene().getRoot().lookup("#staged-atomic") instanceof CheckBox box && box.isSelected());
     }
 
     private static boolean isInside(Node owner) {

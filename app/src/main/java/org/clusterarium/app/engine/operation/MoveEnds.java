@@ -1,16 +1,23 @@
 package org.clusterarium.app.engine.operation;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.monitor.survey.MasterProbes;
 import org.clusterarium.app.engine.operation.ServerFeatures.Trait;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.AtomicObstacle;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.preview.Risk;
@@ -59,6 +66,25 @@ public final class MoveEnds {
     MoveEnds(SlotMove move, ServerFeatures ofSource, ServerFeatures ofTarget) {
         source = new End(move.source(), ofSource);
         target = new End(move.target(), ofTarget);
+    }
+
+    /** Asks whether both ends of each move of a plan have the same atomic migration. Blocks. */
+    public static boolean haveAtomicMigration(ClusterGateway gateway, Plan plan) {
+        List<PlannedNode> ends = plan.moves().stream()
+                .flatMap(move -> Stream.of(move.source(), move.target()))
+                .distinct()
+                .flatMap(node -> plan.node(node).stream())
+                .toList();
+        List<NodeReply> replies =
+                ServerQuery.askEach(gateway, ends.stream().map(PlannedNode::address), MasterProbes.SLOT_MOVE_QUESTION);
+        Map<NodeId, Set<String>> commands = new HashMap<>();
+        for (int i = 0; i < ends.size(); i++) {
+            commands.put(ends.get(i).id(), MasterProbes.slotMoveCommands(replies.get(i)));
+        }
+        return plan.moves().stream()
+                .map(move -> MoveDriver.choose(
+                        commands.getOrDefault(move.source(), Set.of()), commands.getOrDefault(move.target(), Set.of())))
+                .allMatch(MoveDriver::isAtomic);
     }
 
     /** The atomic migration that both have; {@link MoveDriver#SETSLOT} if there is none. */

@@ -14,6 +14,7 @@ import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
 import org.clusterarium.app.engine.monitor.survey.NodeInvestigator;
 import org.clusterarium.app.engine.monitor.survey.OutsideServer;
+import org.clusterarium.app.engine.operation.MoveEnds;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.backup.BackupScan;
 import org.clusterarium.app.engine.operation.backup.NodeReaders;
@@ -65,6 +66,7 @@ record InspectionService(
     }
 
     @Override
+<<<<<<< HEAD
     public CompletionStage<Optional<Reason>> lockHolder() {
         return tasks.submit(() -> PlanLock.of(session)
                 .holder()
@@ -78,6 +80,15 @@ record InspectionService(
     @Override
     public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
         return tasks.submit(() -> MoveRisks.of(context, plan, MergedView.of(views()), MoveMethod.KEY_BY_KEY, progress));
+=======
+    public CompletionStage<MoveContents> contents(Plan plan, MoveMethod method, SurveyProgress progress) {
+        return tasks.submit(() -> MoveRisks.of(context, plan, MergedView.of(views()), method, progress));
+    }
+
+    @Override
+    public CompletionStage<Boolean> canMoveAtomically(Plan plan) {
+        return tasks.submit(() -> MoveEnds.haveAtomicMigration(context.gateway(), plan));
+>>>>>>> 31b2d89e4 (Offer atomic migration in the staged plan and in wizards)
     }
 
     @Override

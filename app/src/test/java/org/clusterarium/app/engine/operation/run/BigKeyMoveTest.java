@@ -10,6 +10,7 @@ import java.util.Set;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
@@ -47,7 +48,7 @@ class BigKeyMoveTest {
             Plan plan = ReshardPlanner.plan(
                     done(operations.inspection().survey(Set.of())).picture(),
                     new ReshardRequest.Chosen(target, SlotSet.ofSlots(List.of(slot))));
-            assertThat(done(operations.inspection().contents(plan, SurveyProgress.NONE))
+            assertThat(done(operations.inspection().contents(plan, MoveMethod.KEY_BY_KEY, SurveyProgress.NONE))
                             .risks())
                     .singleElement()
                     .isInstanceOfSatisfying(Risk.BigKey.class, big -> {

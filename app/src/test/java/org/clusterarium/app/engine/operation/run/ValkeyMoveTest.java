@@ -91,6 +91,7 @@ class ValkeyMoveTest {
             }
             Operations operations = MovingSlot.operations(session);
             Plan plan = MovingSlot.plan(operations, cluster);
+            assertThat(done(operations.inspection().canMoveAtomically(plan))).isTrue();
             Operation operation =
                     OperationJournals.prepare(plan, session.latest().topology(), 4_096);
             cluster.send(0, "DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "1");
