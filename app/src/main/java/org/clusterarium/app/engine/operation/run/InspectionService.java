@@ -66,7 +66,6 @@ record InspectionService(
     }
 
     @Override
-<<<<<<< HEAD
     public CompletionStage<Optional<Reason>> lockHolder() {
         return tasks.submit(() -> PlanLock.of(session)
                 .holder()
@@ -78,9 +77,6 @@ record InspectionService(
     }
 
     @Override
-    public CompletionStage<MoveContents> contents(Plan plan, SurveyProgress progress) {
-        return tasks.submit(() -> MoveRisks.of(context, plan, MergedView.of(views()), MoveMethod.KEY_BY_KEY, progress));
-=======
     public CompletionStage<MoveContents> contents(Plan plan, MoveMethod method, SurveyProgress progress) {
         return tasks.submit(() -> MoveRisks.of(context, plan, MergedView.of(views()), method, progress));
     }
@@ -88,7 +84,6 @@ record InspectionService(
     @Override
     public CompletionStage<Boolean> canMoveAtomically(Plan plan) {
         return tasks.submit(() -> MoveEnds.haveAtomicMigration(context.gateway(), plan));
->>>>>>> 31b2d89e4 (Offer atomic migration in the staged plan and in wizards)
     }
 
     @Override
