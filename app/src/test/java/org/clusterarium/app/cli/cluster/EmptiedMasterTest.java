@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A master whose last slot leaves keeps its role, and so do its replicas. Without CONFIG they follow the receiver, which is no fault. */
@@ -48,14 +49,30 @@ class EmptiedMasterTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REDIS_6_2", "REDIS_7", "REDIS_8_8", "VALKEY_9"})
-    void itsShardKeepsItsRolesAndItsSettings(TestServer server) {
+    @CsvSource({
+        "REDIS_6_2,false",
+        "REDIS_7,false",
+        "REDIS_8_8,false",
+        "REDIS_8_8,true",
+        "VALKEY_9,false",
+        "VALKEY_9,true"
+    })
+    void itsShardKeepsItsRolesAndItsSettings(TestServer server, boolean isAtomic) {
         Commands commands = new Commands(folder);
         try (TestDeployment cluster = TestDeployment.cluster(server, 3, 3, "--cluster-node-timeout", "5000")) {
             String seed = cluster.addresses().get(0).hostAndPort();
             cluster.send(2, "SET", "a", "kept");
 
-            succeed(commands, "reshard", seed, "--slot-ranges", "10922-16383", "--to", seed, "--yes");
+            succeed(
+                    commands,
+                    "reshard",
+                    seed,
+                    "--slot-ranges",
+                    "10922-16383",
+                    "--to",
+                    seed,
+                    "--atomic=" + isAtomic,
+                    "--yes");
 
             assertThat(commands.out()).contains("[OK]", "its shard have cluster-allow-replica-migration no");
             assertThat(cluster.server(2).ask("CLUSTER", "NODES")).contains("myself,master");
@@ -64,7 +81,13 @@ class EmptiedMasterTest {
             assertThat(List.of(migration(cluster, 2), migration(cluster, 5))).containsOnly("yes");
 
             cluster.send(4, "CONFIG", "SET", RolePin.SETTING, "no");
-            succeed(commands, "del-node", seed, cluster.addresses().get(1).hostAndPort(), "--yes");
+            succeed(
+                    commands,
+                    "del-node",
+                    seed,
+                    cluster.addresses().get(1).hostAndPort(),
+                    "--atomic=" + isAtomic,
+                    "--yes");
 
             assertThat(List.of(migration(cluster, 1), migration(cluster, 4))).containsExactly("yes", "no");
             assertThat(cluster.server(0).ask("GET", "a")).isEqualTo("kept");

@@ -323,7 +323,7 @@ class JoiningTest {
         cluster.everywhere("CONFIG", "SET", "requirepass", "sesame");
         commands.set("REDISCLI_AUTH", "sesame");
 
-        assertThat(run("reshard", target, "--to", target, "--slot-ranges", "0-99", "--yes"))
+        assertThat(run("reshard", target, "--to", target, "--slot-ranges", "0-99", "--atomic", "--yes"))
                 .as(commands.said())
                 .isEqualTo(1);
         assertThat(commands.said())

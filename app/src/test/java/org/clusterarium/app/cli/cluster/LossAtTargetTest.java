@@ -73,12 +73,12 @@ class LossAtTargetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"REDIS_7", "REDIS_8_8", "VALKEY_9"})
-    void aMoveStopsAfterThePartInWhichItsTargetEvictsKeys(TestServer server) {
+    @CsvSource({"REDIS_7,false", "REDIS_8_8,false", "REDIS_8_8,true", "VALKEY_9,false"})
+    void aMoveStopsAfterThePartInWhichItsTargetEvictsKeys(TestServer server, boolean isAtomic) {
         try (TestDeployment cluster = TestDeployment.cluster(server, 3, 0, "--cluster-node-timeout", "15000")) {
             fillWithSetsThatGrow(cluster);
 
-            assertThat(reshard(cluster, "--slot-ranges 0-9"))
+            assertThat(reshard(cluster, "--slot-ranges 0-9 --atomic=" + isAtomic))
                     .as(commands.said())
                     .isOne();
 

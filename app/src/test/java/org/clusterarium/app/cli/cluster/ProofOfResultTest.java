@@ -86,13 +86,15 @@ class ProofOfResultTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"REDIS_7", "REDIS_8_6", "VALKEY_9"})
-    void aMoveSaysWhatItHasCheckedAndLeavesNoTestKey(TestServer server) throws Exception {
+    @CsvSource({"REDIS_7,false", "REDIS_8_6,false", "REDIS_8_6,true", "VALKEY_9,false", "VALKEY_9,true"})
+    void aMoveSaysWhatItHasCheckedAndLeavesNoTestKey(TestServer server, boolean isAtomic) throws Exception {
         try (TestDeployment cluster = TestDeployment.cluster(server, 3, 3)) {
             List<NodeAddress> servers = cluster.addresses();
             fill(servers.get(0));
 
-            assertThat(reshard(servers, List.of())).as(commands.said()).isZero();
+            assertThat(reshard(servers, List.of("--atomic=" + isAtomic)))
+                    .as(commands.said())
+                    .isZero();
 
             assertThat(commands.out())
                     .contains(
