@@ -2,7 +2,6 @@ package org.clusterarium.model.deployment;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -96,34 +95,20 @@ public interface ClusterGateway extends AutoCloseable {
 
     /**
      * Sends blocking commands such as MIGRATE group by group, so that the node serves other clients in between. Otherwise like {@link #sendAll}.
-     * Only enough groups are in flight to keep the node busy despite the latency. After an error or a missing reply, the rest is not sent.
+     * After an error or a missing reply, the rest is not sent. Neither is it after a quarter of a second, so that the caller can stop or choose smaller groups.
      * The default implementation sends all at once.
      *
      * @param groups commands that must arrive together
      * @return the replies to the commands that were sent, in order
      */
-    default CompletionStage<List<NodeReply>> sendPaced(NodeAddress node, List<List<NodeCommand>> groups) {
+    default CompletionStage<List<NodeReply>> sendPaced(
+            NodeAddress node, List<List<NodeCommand>> groups, Pacing pacing) {
         return sendAll(node, flat(groups));
     }
 
-    /**
-     * Whether {@link #relay} is the better method between two nodes: both have low latency, and the source supports it. Queries them; never fails.
-     *
-     * @param source the announced address, as for the target
-     */
-    default CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
-        return CompletableFuture.completedStage(false);
-    }
-
-    /**
-     * Moves slots by passing their keys through this process. Otherwise like {@link #sendAll}.
-     *
-     * @return the result for each slot, in order: {@link SlotRelay#DONE}, {@link SlotRelay#KEYS_LEFT} or {@link SlotRelay#DECLINED}.
-     *     "No answer" means that the slot may be released, or that copies may be at the target. Slots without a result were not started.
-     */
-    default CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
-        return CompletableFuture.completedStage(
-                Collections.nCopies(relay.loads().size(), SlotRelay.DECLINED));
+    /** Measures the round trip to a node, in microseconds. Never fails: it is 0 if the node does not answer, or is in this process. */
+    default CompletionStage<Long> roundTripMicros(NodeAddress node) {
+        return CompletableFuture.completedStage(0L);
     }
 
     /**

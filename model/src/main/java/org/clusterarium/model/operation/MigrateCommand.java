@@ -5,10 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.MigrateCommand.BatchLimits;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
@@ -24,8 +22,13 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
     /** The placeholder reply for keys that were not sent because their target has just stalled the source. The target must respond again first. */
     public static final NodeReply WITHHELD = new NodeReply.Error("WITHHELD the target is silent");
 
+    /** The placeholder reply for keys that were not sent because their batch has become too large, or the move stops. They are listed again. */
+    public static final NodeReply POSTPONED = new NodeReply.Error("POSTPONED the keys were not sent");
+
     /** What MIGRATE puts before an error that comes from the target ({@code cluster.c}, migrateCommand). */
     static final String FROM_TARGET = "ERR Target instance replied with error: ";
+
+    private static final int MAX_OTHER_WORDS = 12;
 
     /**
      * The command for some keys.
@@ -35,13 +38,15 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
      * @param options such as COPY and REPLACE
      */
     public NodeCommand of(List<byte[]> keys, int database, int timeoutMillis, List<String> options) {
-        List<byte[]> words = new ArrayList<>();
-        Stream.concat(Stream.of("MIGRATE", target.host(), target.port(), "", database, timeoutMillis), options.stream())
-                .forEach(word -> words.add(word.toString().getBytes(StandardCharsets.UTF_8)));
+        List<byte[]> words = new ArrayList<>(keys.size() + MAX_OTHER_WORDS);
+        for (Object word : List.of("MIGRATE", target.host(), target.port(), "", database, timeoutMillis)) {
+            words.add(word.toString().getBytes(StandardCharsets.UTF_8));
+        }
+        options.forEach(word -> words.add(word.getBytes(StandardCharsets.UTF_8)));
         words.addAll(login);
         words.add("KEYS".getBytes(StandardCharsets.UTF_8));
         words.addAll(keys);
-        return NodeCommand.ofBytes(words);
+        return NodeCommand.sharing(words);
     }
 
     /** The code of an error such as {@code MOVED}, also if the source only passes it on from the target; empty for other replies. */
@@ -68,10 +73,8 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
     /** What a reply to MIGRATE means, or to the commands around it. */
     public enum Outcome {
         OK,
-        /** The source has released the slot, and sends clients to the target. */
-        RELEASED,
-        /** The relay has not moved the slot; nothing has changed. */
-        DECLINED,
+        /** See {@link MigrateCommand#POSTPONED}. */
+        POSTPONED,
         /** The target has a key of this name already. */
         KEY_EXISTS,
         /** Source and target did not finish in time; some keys may be at both. */
@@ -87,17 +90,18 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
 
         public static Outcome of(NodeReply reply) {
             if (reply.isOk()) {
-                return reply.equals(SlotRelay.KEYS_LEFT) ? RELEASED : OK;
+                return OK;
             }
             if (!reply.answered()) {
                 return NO_REPLY;
             }
             return switch (errorCode(reply)) {
-                case "ASK" -> RELEASED;
+                case "POSTPONED" -> POSTPONED;
+                case "WITHHELD" -> NOT_SENT;
                 case "BUSYKEY" -> KEY_EXISTS;
                 case "IOERR" -> TIMED_OUT;
                 case "LOADING", "BUSY", "CLUSTERDOWN", "MASTERDOWN", "TRYAGAIN", "NOREPLICAS" -> TRY_AGAIN;
-                default -> reply.equals(SlotRelay.DECLINED) ? DECLINED : reply.equals(WITHHELD) ? NOT_SENT : REFUSED;
+                default -> REFUSED;
             };
         }
     }
@@ -106,7 +110,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
      * The limits of a batch.
      *
      * @param fewKeys minimum keys of a batch, as long as they take no longer than {@code maxMicros}
-     * @param listedKeys maximum keys of a slot that are listed at once
+     * @param listedKeys maximum keys of a slot that are listed at once, and of all slots that a step has open
      * @param targetMicros desired duration of a batch in microseconds; the source serves no client meanwhile
      */
     public record BatchLimits(
@@ -124,11 +128,21 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
          * cluster bus, and would be considered dead itself. A big key gets more time with each attempt.
          */
         public static final BatchLimits DEFAULT = new BatchLimits(100, 32, 5_000, 1_000, 1_000, 20_000, 1_000, 960_000);
+
+        BatchLimits withTarget(long micros) {
+            return new BatchLimits(
+                    firstKeys, fewKeys, maxKeys, listedKeys, micros, maxMicros, minTimeoutMillis, maxTimeoutMillis);
+        }
+
+        BatchLimits with(int listed, int minTimeout) {
+            return new BatchLimits(
+                    firstKeys, fewKeys, maxKeys, listed, targetMicros, maxMicros, minTimeout, maxTimeoutMillis);
+        }
     }
 
     /**
      * The key count and timeout of the next batch: one MIGRATE, or several that are sent together. The source serves no client during a batch, so the size adapts to
-     * the last duration, balancing throughput and latency. Immutable.
+     * the time that the server needed, balancing throughput and latency. Immutable.
      *
      * @param keys of the next batch, at least 1
      * @param timeoutMillis of the next batch
@@ -148,7 +162,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
          * Returns the next size after a successful batch.
          *
          * @param moved keys of the batch
-         * @param micros that it took, microseconds
+         * @param micros for which it blocked the server, without the round trip
          */
         public BatchSize after(int moved, long micros) {
             long wanted = keys;

@@ -5,6 +5,7 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /** What happens to an operation; its journal is a list of these. */
 public sealed interface OperationEvent {
@@ -13,8 +14,7 @@ public sealed interface OperationEvent {
     record Begun(int step) implements OperationEvent {}
 
     /**
-     * Marks that keys are now copied before the source marks their slot ({@link org.clusterarium.model.deployment.SlotRelay}). A target's copies of such a slot may
-     * be discarded.
+     * In journals of version 1.0: a target may have {@link RelayCopies}, which may be discarded.
      */
     @WireName("Copying")
     record Copying() implements OperationEvent {}
@@ -73,6 +73,10 @@ public sealed interface OperationEvent {
     /** A step stopped early at a safe point. It left nothing open, and skips its finished work when it is resumed. */
     @WireName("Stopped")
     record Stopped(int step) implements OperationEvent {}
+
+    /** A step stopped early inside large slots. They stay open with both marks, so clients find each key, until the step is resumed or rolled back. */
+    @WireName("Suspended")
+    record Suspended(int step, SlotSet open) implements OperationEvent {}
 
     /** A step failed and may have left something open. */
     @WireName("Failed")

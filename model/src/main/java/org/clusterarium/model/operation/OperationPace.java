@@ -1,8 +1,5 @@
 package org.clusterarium.model.operation;
 
-import java.util.Collection;
-import java.util.Comparator;
-
 /**
  * The rate limits of an operation.
  *
@@ -17,6 +14,9 @@ public record OperationPace(long keysPerSecond, int slotsPerSecond) {
 
     /** How often per second the slot map changes while the slot rate is limited. */
     private static final int STEPS_PER_SECOND = 5;
+
+    /** Minimum number of batches per second, so that a slow pace is also an even one. */
+    private static final int BATCHES_PER_SECOND = 20;
 
     /** Creates a pace that limits keys, but not slots. */
     public OperationPace(long keysPerSecond) {
@@ -33,24 +33,9 @@ public record OperationPace(long keysPerSecond, int slotsPerSecond) {
         }
     }
 
-    /**
-     * Returns how many slots may be open at once so that all their keys move within a second. A stop waits until they are closed.
-     *
-     * @param keys the key count of each non-empty slot
-     * @param wanted the maximum number of slots
-     * @return at least 1
-     */
-    public int openSlots(Collection<Long> keys, int wanted) {
-        long left = isLimited() ? keysPerSecond : Long.MAX_VALUE;
-        int slots = 0;
-        for (long heaviest : keys.stream().sorted(Comparator.reverseOrder()).toList()) {
-            left -= heaviest;
-            if (left < 0) {
-                return Math.clamp(slots, 1, wanted);
-            }
-            slots++;
-        }
-        return wanted;
+    /** The most keys of one batch, at least 1. */
+    public int keysPerBatch() {
+        return isLimited() ? Math.clamp(keysPerSecond / BATCHES_PER_SECOND, 1, Integer.MAX_VALUE) : Integer.MAX_VALUE;
     }
 
     /** How many slots should move together, at least 1 and at most as many as it could. */

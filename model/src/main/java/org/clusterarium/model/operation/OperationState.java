@@ -309,7 +309,9 @@ public final class OperationState {
         if (failed) {
             return underWay ? OperationPhase.FAILING : OperationPhase.FAILED;
         }
-        if (statuses.contains(StepStatus.INTERRUPTED) && !underWay && request == Request.PAUSE) {
+        if (request == Request.PAUSE
+                && !underWay
+                && steps(StepStatus.INTERRUPTED).size() > Suspensions.of(this).size()) {
             return OperationPhase.INTERRUPTED;
         }
         if (request == Request.PAUSE) {
@@ -340,7 +342,7 @@ public final class OperationState {
         for (OperationStep step : operation.steps()) {
             StepStatus status = status(step.number());
             boolean mayBegin = status == StepStatus.PENDING || status == StepStatus.INTERRUPTED;
-            if (step.stage() == stage && mayBegin && hasRoom(step, taken, concurrency) && !awaitsEarlier(step)) {
+            if (step.stage() == stage && mayBegin && concurrency.hasRoom(step, taken) && !awaitsEarlier(step)) {
                 taken.add(step);
                 ready.add(step);
             }
@@ -355,28 +357,6 @@ public final class OperationState {
                 .filter(earlier -> status(earlier.number()) != StepStatus.DONE)
                 .flatMap(earlier -> earlier.move().stream())
                 .anyMatch(move -> !move.slots().and(slots).isEmpty());
-    }
-
-    private static boolean hasRoom(OperationStep step, List<OperationStep> taken, MoveConcurrency concurrency) {
-        if (step.move().isEmpty()) {
-            return taken.isEmpty();
-        }
-        SlotMove move = step.move().orElseThrow();
-        return countMovesOf(taken, move.source()) < concurrency.perSource()
-                && countMovesOf(taken, move.target()) < concurrency.perTarget()
-                && moves(taken)
-                        .noneMatch(other -> other.target().equals(move.source())
-                                || other.source().equals(move.target()));
-    }
-
-    private static long countMovesOf(List<OperationStep> steps, NodeId node) {
-        return moves(steps)
-                .filter(move -> move.source().equals(node) || move.target().equals(node))
-                .count();
-    }
-
-    private static Stream<SlotMove> moves(List<OperationStep> steps) {
-        return steps.stream().flatMap(step -> step.move().stream());
     }
 
     /** @throws IllegalStateException if the event cannot follow, or names no step */
@@ -401,6 +381,7 @@ public final class OperationState {
                     OperationEvent.Verified _ -> new OperationState(operation, statuses, reasons, request, then);
             case OperationEvent.Done done -> step(done.step(), StepStatus.DONE, true, then);
             case OperationEvent.Stopped stopped -> step(stopped.step(), StepStatus.PENDING, true, then);
+            case OperationEvent.Suspended suspended -> step(suspended.step(), StepStatus.INTERRUPTED, true, then);
             case OperationEvent.Failed failed -> {
                 OperationState after = step(failed.step(), StepStatus.FAILED, true, then);
                 Map<Integer, Reason> all = new TreeMap<>(after.reasons);
@@ -474,25 +455,7 @@ public final class OperationState {
         BEGUN,
         DONE,
         FAILED,
-        /** Was under way when the application ended. */
+        /** Was under way when the application ended, or has stopped inside a large slot. */
         INTERRUPTED
-    }
-
-    /**
-     * How many slot moves run concurrently.
-     *
-     * @param perSource from one node; its single thread serves clients between the moves, so more than 1 increases their latency
-     * @param perTarget to one node
-     */
-    public record MoveConcurrency(int perSource, int perTarget) {
-        /** No node takes part in two moves. */
-        public static final MoveConcurrency DISJOINT = new MoveConcurrency(1, 1);
-
-        /** @throws IllegalArgumentException below 1 */
-        public MoveConcurrency {
-            if (perSource < 1 || perTarget < 1) {
-                throw new IllegalArgumentException("At least one lane is needed");
-            }
-        }
     }
 }

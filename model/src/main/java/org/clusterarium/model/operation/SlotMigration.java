@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
@@ -30,16 +29,12 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code CLUSTER SETSLOT NODE} to the target first, so that the slot always has an owner. Then to the source, then to the other masters.
  * </ol>
  *
- * <p>For a slot with few keys, a {@link SlotRelay} may replace 2 and 3. {@code RelayCommands} of {@code app} has its commands. Every command may be repeated, so a
- * lost reply does no harm.
+ * <p>Every command may be repeated, so a lost reply does no harm.
  */
 public final class SlotMigration {
     private enum Phase {
         OPEN_TARGET,
-        LIST_FEW,
-        RELAY,
-        PROBE,
-        PROBE_AGAIN,
+
         LIST_COPIES,
         DROP_COPIES,
         OPEN_SOURCE,
@@ -69,17 +64,13 @@ public final class SlotMigration {
     /**
      * Commands that must arrive together at one node.
      *
-     * @param commands none if the keys go by {@link SlotRelay}
+     *
      * @param decisive index of the command whose reply counts, unless one before it fails
      * @param keys that travel; empty for other requests
      * @param attempt how many have failed before; the sender waits longer before each
      */
     public record Request(
-            int slot, NodeId node, List<NodeCommand> commands, int decisive, List<byte[]> keys, int attempt) {
-        public boolean isRelay() {
-            return commands.isEmpty();
-        }
-    }
+            int slot, NodeId node, List<NodeCommand> commands, int decisive, List<byte[]> keys, int attempt) {}
 
     /** The broadcast usually arrives within a few round trips, so this many polls follow each other without a pause. */
     private static final int QUICK_BUS_POLLS = 4;
@@ -111,13 +102,13 @@ public final class SlotMigration {
     private boolean mayHaveCopies;
 
     private final UnconfirmedKeys unconfirmed = new UnconfirmedKeys();
-    private final boolean mayRelay;
+
     private List<byte[]> listed = List.of();
     /** Number of databases whose key list has arrived in this round. {@code firstError} keeps the first reply that was not a list. */
     private int receivedLists;
 
     private Optional<NodeReply> firstError = Optional.empty();
-    private int batchKeyCount;
+    private KeyTransfer transfer = new KeyTransfer(0, listed, unconfirmed);
     private final StuckKeysDetector stuckKeys = new StuckKeysDetector();
     private @Nullable Reason failure;
     private boolean hasLeftCopies;
@@ -134,7 +125,7 @@ public final class SlotMigration {
         boolean isOpen = situation == SlotSituation.OPEN || situation == SlotSituation.COPYING;
 
         mayHaveCopies = isOpen && options.ownCopies();
-        mayRelay = options.canRelay() && !options.replace() && options.databases() == 1 && !isOpen;
+
         phase = switch (situation) {
             case COPYING -> options.mayHaveRelayCopies() ? Phase.LIST_COPIES : Phase.OPEN_TARGET;
             case FRESH, OPEN -> Phase.OPEN_TARGET;
@@ -169,6 +160,11 @@ public final class SlotMigration {
         return phase == Phase.TELL_TARGET && isImporting && attempt > 0;
     }
 
+    /** Whether the source has listed keys, and the next requests send them. */
+    boolean isAboutToSendKeys() {
+        return phase == Phase.MIGRATE;
+    }
+
     /** Whether the next request follows a failed one. */
     boolean isAboutToRetry() {
         return attempt > 0 && phase != Phase.AWAIT_BUS;
@@ -195,7 +191,7 @@ public final class SlotMigration {
     }
 
     /**
-     * What to send now: one request, or one for each database or other master; none at the end.
+     * What to send now: one request, or one for each database, batch of keys or other master; none at the end.
      *
      * @param quietly whether the target closes the import before it takes the slot. An importing target raises its epoch and broadcasts it ({@code cluster.c},
      *     clusterCommand), and every node then scans all slots. Only the first slot of a step and the last of a wave need that.
@@ -213,7 +209,10 @@ public final class SlotMigration {
                 IntStream.range(0, options.databases())
                         .mapToObj(one -> listKeys(source, one, maxKeys))
                         .toList();
-            case MIGRATE -> List.of(migrateBatch(size));
+            case MIGRATE ->
+                transfer.batches(size, options.bigKeys()).stream()
+                        .map(batch -> migrateBatch(batch, size))
+                        .toList();
             // after a timeout, check that the target answers: otherwise the next MIGRATE would wait for it again
             case CHECK_TARGET -> to(target, NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)));
             case TELL_TARGET ->
@@ -231,13 +230,8 @@ public final class SlotMigration {
             // after BUSYKEY: finds a key that both ends have
             case LIST_LEFT -> List.of(listKeys(source, database, maxKeys));
             case LIST_IN_THE_WAY -> List.of(listKeys(target, database, movedKeys + maxKeys));
-            case LIST_FEW -> List.of(listKeys(source, 0, SlotRelay.MAX_KEYS + 1));
-            case RELAY -> List.of(new Request(slot, source, List.of(), 0, listed, attempt));
-            // After a relay without a reply, ask the source twice: until then the relay may still be queued there.
-            // The source answers ASK if it has released the slot.
-            case PROBE, PROBE_AGAIN -> to(source, NodeCommand.ofKey("EXISTS", listed.getFirst()));
-            case LIST_COPIES -> List.of(listKeys(target, 0, SlotRelay.MAX_KEYS));
-            case DROP_COPIES -> to(target, SlotRelay.drop(listed).toArray(NodeCommand[]::new));
+            case LIST_COPIES -> List.of(listKeys(target, 0, RelayCopies.MAX_KEYS));
+            case DROP_COPIES -> to(target, RelayCopies.drop(listed).toArray(NodeCommand[]::new));
             case DONE, FAILED -> List.of();
         };
     }
@@ -254,10 +248,7 @@ public final class SlotMigration {
                 List.of());
     }
 
-    private Request migrateBatch(BatchSize size) {
-        int together = options.bigKeys().together(listed, size.share(listed.size()));
-        batchKeyCount = unconfirmed.hasAny(database, listed.subList(0, together)) ? 1 : together;
-        List<byte[]> keys = listed.subList(0, batchKeyCount);
+    private Request migrateBatch(List<byte[]> keys, BatchSize size) {
         List<String> how = isReplacing() ? List.of("REPLACE") : List.of();
         return inDatabase(
                 database, source, migrate.of(keys, database, options.bigKeys().timeoutMillis(keys, size), how), keys);
@@ -279,10 +270,14 @@ public final class SlotMigration {
         return new Request(slot, node, commands, number == 0 ? 0 : 1, keys, attempt);
     }
 
-    /** @param reply to the first request whose reply is awaited */
-    void answered(NodeReply reply) {
+    /** Takes the reply to one of the requests of {@link #next}. Lists must be answered in their order. */
+    void answered(List<byte[]> sentKeys, NodeReply reply) {
+        if (phase == Phase.MIGRATE) {
+            collectBatch(sentKeys, reply);
+            return;
+        }
         boolean isList = switch (phase) {
-            case LIST, LIST_FEW, LIST_COPIES, LIST_LEFT, LIST_IN_THE_WAY -> true;
+            case LIST, LIST_COPIES, LIST_LEFT, LIST_IN_THE_WAY -> true;
             default -> false;
         };
         // a reply that is not a list must never count as an empty list
@@ -297,6 +292,15 @@ public final class SlotMigration {
         if (receivedLists == options.databases()) {
             receivedLists = 0;
             handleReply(firstError.orElse(answer));
+        }
+    }
+
+    private void collectBatch(List<byte[]> batch, NodeReply reply) {
+        transfer.answered(batch, reply);
+        movedKeys += reply.isOk() ? batch.size() : 0;
+        if (transfer.isAnswered()) {
+            attempt = transfer.movedKeys() > 0 ? 0 : attempt;
+            handleReply(transfer.decisiveReply());
         }
     }
 
@@ -328,18 +332,17 @@ public final class SlotMigration {
         } else if (phase == Phase.TELL_OTHERS) {
             notifiedOthers++;
             phase = notifiedOthers == others.size() ? Phase.DONE : phase;
-        } else if (outcome == Outcome.OK
-                || outcome == Outcome.DECLINED
-                || outcome == Outcome.RELEASED
-                || isSourceReplica) {
+        } else if (outcome == Outcome.OK || isSourceReplica) {
             // listing keys does not reset the attempts: the batch that follows may fail every time
             attempt = phase == Phase.LIST || phase == Phase.CHECK_TARGET ? attempt : 0;
-            proceed(answer, outcome);
+            proceed(answer);
+        } else if (outcome == Outcome.POSTPONED) {
+            phase = Phase.LIST;
         } else if (outcome == Outcome.NOT_SENT) {
             // not counted as an attempt, but pause: a target that was considered dead may not know yet that it was
             // replaced, and keys sent to it would be lost
             attempt = Math.max(1, attempt);
-            phase = phase == Phase.RELAY ? Phase.OPEN_TARGET : Phase.CHECK_TARGET;
+            phase = Phase.CHECK_TARGET;
         } else if (outcome == Outcome.REFUSED) {
             boolean isRedirectedByTarget = MigrateCommand.isFromTarget(answer)
                     && MigrateCommand.errorCode(answer).equals("MOVED");
@@ -353,9 +356,7 @@ public final class SlotMigration {
     }
 
     private void trackUnconfirmed(NodeReply answer) {
-        if (phase == Phase.MIGRATE) {
-            unconfirmed.sent(database, listed.subList(0, batchKeyCount), answer);
-        } else if (phase == Phase.LIST) {
+        if (phase == Phase.LIST) {
             unconfirmed.listed(database, listed);
         } else if (phase == Phase.CHECK_TARGET
                 && answer instanceof NodeReply.Unreachable lost
@@ -364,17 +365,9 @@ public final class SlotMigration {
         }
     }
 
-    private void proceed(NodeReply answer, Outcome outcome) {
+    private void proceed(NodeReply answer) {
         switch (phase) {
-            case OPEN_TARGET -> phase = mayRelay ? Phase.LIST_FEW : Phase.OPEN_SOURCE;
-            case LIST_FEW -> {
-                listed = answer.texts();
-                boolean isFew = !listed.isEmpty() && listed.size() <= SlotRelay.MAX_KEYS;
-                phase = isFew && options.bigKeys().hasNoBigKey(listed) ? Phase.RELAY : Phase.OPEN_SOURCE;
-            }
-            case RELAY -> finishRelay(outcome, Phase.OPEN_SOURCE);
-            case PROBE -> phase = Phase.PROBE_AGAIN;
-            case PROBE_AGAIN -> finishRelay(outcome, Phase.LIST_COPIES);
+            case OPEN_TARGET -> phase = Phase.OPEN_SOURCE;
             case LIST_COPIES -> {
                 listed = answer.texts();
                 phase = listed.isEmpty() ? Phase.OPEN_SOURCE : Phase.DROP_COPIES;
@@ -385,14 +378,11 @@ public final class SlotMigration {
                 phase = Phase.LIST;
             }
             case CHECK_TARGET -> phase = Phase.LIST;
-            case LIST -> phase = listed.isEmpty() ? Phase.TELL_TARGET : Phase.MIGRATE;
-            case MIGRATE -> {
-                movedKeys += batchKeyCount;
-                if (batchKeyCount == listed.size()) {
-                    listAgain(Phase.LIST, source);
-                }
-                listed = listed.subList(batchKeyCount, listed.size());
+            case LIST -> {
+                transfer = new KeyTransfer(database, listed, unconfirmed);
+                phase = listed.isEmpty() ? Phase.TELL_TARGET : Phase.MIGRATE;
             }
+            case MIGRATE -> listAgain(Phase.LIST, source);
             case TELL_TARGET -> phase = isLeftToBus ? Phase.AWAIT_BUS : Phase.TELL_SOURCE;
             case TELL_SOURCE -> phase = others.isEmpty() || isLeftToBus ? Phase.DONE : Phase.TELL_OTHERS;
             case AWAIT_BUS, TELL_OTHERS, DONE, FAILED ->
@@ -414,14 +404,6 @@ public final class SlotMigration {
         if (stuckKeys.isStuck()) {
             fail(Reason.of(PlanObstacle.NOT_CHANGED, node));
         }
-    }
-
-    /** @param otherwise comes next if the source has not released the slot */
-    private void finishRelay(Outcome outcome, Phase otherwise) {
-        boolean hasMovedAllKeys = phase == Phase.RELAY && outcome == Outcome.OK;
-        isImporting = hasMovedAllKeys || outcome == Outcome.RELEASED;
-        movedKeys += isImporting ? listed.size() : 0;
-        phase = hasMovedAllKeys ? Phase.TELL_TARGET : isImporting ? Phase.LIST : otherwise;
     }
 
     /** Finds a key that both ends have and fails with its name, so that the user can inspect it. */
@@ -454,7 +436,7 @@ public final class SlotMigration {
             mayHaveCopies |= outcome != Outcome.TRY_AGAIN;
             phase = outcome == Outcome.TIMED_OUT ? Phase.CHECK_TARGET : Phase.LIST;
         }
-        phase = phase == Phase.RELAY ? Phase.PROBE : phase;
+
         if (attempt >= options.attempts()) {
             fail(Reason.of(PlanObstacle.ATTEMPTS, reason, attempt));
         }

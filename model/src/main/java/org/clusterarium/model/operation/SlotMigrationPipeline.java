@@ -6,9 +6,11 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
@@ -25,29 +27,44 @@ import org.clusterarium.model.topology.SlotSet;
  * <p>Use: send all of {@link #take}, report each answer with {@link #answered}, and take again, until {@link #isFinished()}.
  */
 public final class SlotMigrationPipeline {
-    private final Map<Integer, SlotMigration> waiting = new TreeMap<>();
+    private final NavigableMap<Integer, SlotMigration> waiting = new TreeMap<>();
     private final Map<Integer, SlotMigration> open = new TreeMap<>();
     private final Set<Request> underWay = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<Integer, Reason> failures = new TreeMap<>();
     private final List<Integer> withCopies = new ArrayList<>();
-    private final int window;
+    private final List<Integer> leftOpen = new ArrayList<>();
+    private final Window window;
+    /** The keys that the open slots had when the move began. */
+    private long openKeys;
+
     private int doneSlots;
     private long movedKeys;
     private boolean hasUnconfirmedKeys;
     private boolean stopping;
+    private boolean isHalted;
     /** Whether the target has taken an epoch above the source's for these slots. */
     private boolean isEpochRaised;
 
     /**
-     * @param situation of each slot, from what source and target say of themselves now
-     * @param window maximum slots open at once, at least 1
+     * How many slots are open at once. Their keys together are no more than one list, so that a stop can soon close them. A larger slot is open alone.
+     *
+     * @param slots the most, at least 1
+     * @param keys how many a slot has at the source
      */
+    public record Window(int slots, IntToLongFunction keys) {
+        /** A window for slots whose keys were not counted. */
+        public static Window of(int slots) {
+            return new Window(slots, slot -> 0);
+        }
+    }
+
+    /** @param situation of each slot, from what source and target say of themselves now */
     public SlotMigrationPipeline(
             SlotSet slots,
             SlotMigration.Nodes ends,
             IntFunction<SlotSituation> situation,
             MoveOptions options,
-            int window) {
+            Window window) {
         slots.stream()
                 .forEach(slot -> waiting.put(slot, new SlotMigration(slot, ends, situation.apply(slot), options)));
         this.window = window;
@@ -62,7 +79,8 @@ public final class SlotMigrationPipeline {
         if (!underWay.isEmpty()) {
             return List.of();
         }
-        openMoreSlots();
+        openMoreSlots(size);
+        leaveOpenIfHalted();
         Set<SlotMigration> quiet = new HashSet<>(quietAmong(SlotMigration::isAboutToAssignTarget, isEpochRaised));
         // a broadcast for each slot would add work to a target that was too slow already
         quiet.addAll(quietAmong(SlotMigration::isAboutToAssignTargetAgain, false));
@@ -81,9 +99,28 @@ public final class SlotMigrationPipeline {
         return all.size() < 2 ? List.of() : all.subList(includesFirst ? 0 : 1, all.size() - 1);
     }
 
-    /** Whether the next {@link #take} opens more slots. */
-    public boolean isAboutToOpenSlots() {
-        return underWay.isEmpty() && !waiting.isEmpty() && open.size() < window && !stopping && failures.isEmpty();
+    /** Whether the next {@link #take} with this size opens more slots. */
+    public boolean isAboutToOpenSlots(BatchSize size) {
+        return underWay.isEmpty()
+                && !waiting.isEmpty()
+                && !stopping
+                && failures.isEmpty()
+                && hasRoomFor(waiting.firstKey(), size);
+    }
+
+    private boolean hasRoomFor(int slot, BatchSize size) {
+        return open.isEmpty()
+                || open.size() < window.slots()
+                        && openKeys + window.keys().applyAsLong(slot)
+                                <= size.limits().listedKeys();
+    }
+
+    /** The slots that this move has emptied, and that the next {@link #take} gives to the target for the first time. */
+    public SlotSet emptiedSlots() {
+        return SlotSet.ofSlots(open.values().stream()
+                .filter(SlotMigration::isAboutToAssignTarget)
+                .map(SlotMigration::slot)
+                .toList());
     }
 
     /** Whether the next {@link #take} gives slots to the target. */
@@ -105,19 +142,36 @@ public final class SlotMigrationPipeline {
 
     /** Fails all open slots, and leaves them as they are. Call it between two waves. */
     public void failOpenSlots(Reason why) {
+        fail(SlotSet.ALL, why);
+    }
+
+    /** Fails those of these slots that are open, and leaves them as they are. Call it between two waves. */
+    public void fail(SlotSet slots, Reason why) {
         for (SlotMigration move : List.copyOf(open.values())) {
-            move.fail(why);
-            removeIfFinished(move);
+            if (slots.contains(move.slot())) {
+                move.fail(why);
+                removeIfFinished(move);
+            }
+        }
+    }
+
+    private void leaveOpenIfHalted() {
+        for (SlotMigration move : isHalted ? List.copyOf(open.values()) : List.<SlotMigration>of()) {
+            if (move.isAboutToSendKeys()) {
+                remove(move);
+                leftOpen.add(move.slot());
+            }
         }
     }
 
     /** Slots are opened only while no stop is wanted and nothing has failed. */
-    private void openMoreSlots() {
-        while (isAboutToOpenSlots()) {
-            int slot = waiting.keySet().iterator().next();
+    private void openMoreSlots(BatchSize size) {
+        while (isAboutToOpenSlots(size)) {
+            int slot = waiting.firstKey();
             SlotMigration move = waiting.remove(slot);
             if (move != null) {
                 open.put(slot, move);
+                openKeys += window.keys().applyAsLong(slot);
                 removeIfFinished(move);
             }
         }
@@ -131,23 +185,40 @@ public final class SlotMigrationPipeline {
         }
         isEpochRaised |= move.isAboutToAssignTarget() && answer.isOk();
         int before = move.movedKeys();
-        move.answered(answer);
+        move.answered(request.keys(), answer);
         movedKeys += move.movedKeys() - before;
         removeIfFinished(move);
     }
 
     private void removeIfFinished(SlotMigration move) {
-        hasUnconfirmedKeys |= (move.isDone() || move.failure().isPresent()) && move.hasUnconfirmedKeys();
+
         if (move.isDone()) {
-            open.remove(move.slot());
+            remove(move);
             doneSlots++;
         } else if (move.failure().isPresent()) {
-            open.remove(move.slot());
+            remove(move);
             failures.put(move.slot(), move.failure().orElseThrow());
             if (move.hasLeftCopies()) {
                 withCopies.add(move.slot());
             }
         }
+    }
+
+    private void remove(SlotMigration move) {
+        open.remove(move.slot());
+        openKeys -= window.keys().applyAsLong(move.slot());
+        hasUnconfirmedKeys |= move.hasUnconfirmedKeys();
+    }
+
+    /** Sends no more keys. A slot that still has some stays open with both marks, so clients find each key. Slots without keys are completed. */
+    public void halt() {
+        stopping = true;
+        isHalted = true;
+    }
+
+    /** The slots that {@link #halt} has left half moved. */
+    public SlotSet leftOpen() {
+        return SlotSet.ofSlots(leftOpen);
     }
 
     /** Opens no more slots; the open ones are completed. */
@@ -162,7 +233,7 @@ public final class SlotMigrationPipeline {
 
     /** Whether every slot has moved. */
     public boolean isComplete() {
-        return open.isEmpty() && waiting.isEmpty() && failures.isEmpty();
+        return open.isEmpty() && waiting.isEmpty() && failures.isEmpty() && leftOpen.isEmpty();
     }
 
     /** Slots that failed, with the reason; they may be open. */
@@ -198,8 +269,7 @@ public final class SlotMigrationPipeline {
      * @param attempts how often an action is tried before the move gives up, at least 1
      * @param ownCopies whether a target's keys in an already open slot can only come from this operation: the target had none when the operation opened it
      * @param bigKeys the known keys of these slots that are too big for an ordinary batch
-     * @param canRelay whether this program may itself copy the keys of slots with few keys, in place of MIGRATE: see {@link org.clusterarium.model.deployment.SlotRelay}
-     * @param mayHaveRelayCopies whether an interrupted relay may have left copies at the target. The source is still the same master, and owns the originals
+     * @param mayHaveRelayCopies whether the target may have {@link RelayCopies}. The source is still the same master, and owns the originals
      */
     public record MoveOptions(
             int databases,
@@ -207,38 +277,38 @@ public final class SlotMigrationPipeline {
             int attempts,
             boolean ownCopies,
             BigKeys bigKeys,
-            boolean canRelay,
+
             boolean mayHaveRelayCopies) {
         public static final MoveOptions DEFAULT = new MoveOptions(1, false, 5, false);
 
         /** The options for slots without big keys. */
         public MoveOptions(int databases, boolean replace, int attempts, boolean ownCopies) {
-            this(databases, replace, attempts, ownCopies, BigKeys.NONE, false, false);
+            this(databases, replace, attempts, ownCopies, BigKeys.NONE, false);
         }
 
         /** Returns a copy for slots with these big keys. */
         public MoveOptions withBigKeys(BigKeys known) {
-            return new MoveOptions(databases, replace, attempts, ownCopies, known, canRelay, mayHaveRelayCopies);
+            return new MoveOptions(databases, replace, attempts, ownCopies, known, mayHaveRelayCopies);
         }
 
         /** Returns a copy that knows whether the copies in open slots are those of this operation. */
         public MoveOptions withOwnCopies(boolean own) {
-            return new MoveOptions(databases, replace, attempts, own, bigKeys, canRelay, mayHaveRelayCopies);
+            return new MoveOptions(databases, replace, attempts, own, bigKeys, mayHaveRelayCopies);
         }
 
         /** Returns a copy for servers with so many databases. */
         public MoveOptions withDatabases(int number) {
-            return new MoveOptions(number, replace, attempts, ownCopies, bigKeys, canRelay, mayHaveRelayCopies);
+            return new MoveOptions(number, replace, attempts, ownCopies, bigKeys, mayHaveRelayCopies);
         }
 
         /** Returns a copy with or without permission to overwrite keys at the target. */
         public MoveOptions withReplace(boolean permitted) {
-            return new MoveOptions(databases, permitted, attempts, ownCopies, bigKeys, canRelay, mayHaveRelayCopies);
+            return new MoveOptions(databases, permitted, attempts, ownCopies, bigKeys, mayHaveRelayCopies);
         }
 
-        /** Returns a copy that says whether a relay is possible, and whether an earlier relay may have left copies. */
-        public MoveOptions withRelay(boolean isPossible, boolean hasLeftCopies) {
-            return new MoveOptions(databases, replace, attempts, ownCopies, bigKeys, isPossible, hasLeftCopies);
+        /** Returns a copy that says whether the target may have {@link RelayCopies}. */
+        public MoveOptions withRelayCopies(boolean mayHaveThem) {
+            return new MoveOptions(databases, replace, attempts, ownCopies, bigKeys, mayHaveThem);
         }
     }
 }

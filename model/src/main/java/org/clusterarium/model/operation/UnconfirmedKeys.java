@@ -1,9 +1,11 @@
 package org.clusterarium.model.operation;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
@@ -17,8 +19,8 @@ final class UnconfirmedKeys {
 
     private final Set<Key> keys = new HashSet<>();
 
-    /** The keys of a MIGRATE whose reply was lost. It counts as complete, unless the source still has one of them. */
-    private final Set<Key> unanswered = new HashSet<>();
+    /** The keys of each MIGRATE whose reply was lost. It counts as complete, unless the source still has one of them. */
+    private final List<Set<Key>> unanswered = new ArrayList<>();
 
     private record Key(int database, ByteBuffer name) {}
 
@@ -33,9 +35,11 @@ final class UnconfirmedKeys {
 
     /** Notes keys that the source still has. */
     void listed(int database, List<byte[]> names) {
-        if (!unanswered.isEmpty() && of(database, names).anyMatch(unanswered::contains)) {
-            keys.addAll(unanswered);
-            unanswered.clear();
+        for (Set<Key> batch : List.copyOf(unanswered)) {
+            if (of(database, names).anyMatch(batch::contains)) {
+                keys.addAll(batch);
+                unanswered.remove(batch);
+            }
         }
     }
 
@@ -46,7 +50,7 @@ final class UnconfirmedKeys {
         if (outcome == Outcome.TIMED_OUT || outcome == Outcome.KEY_EXISTS) {
             of(database, names).forEach(keys::add);
         } else if (outcome == Outcome.NO_REPLY) {
-            of(database, names).forEach(unanswered::add);
+            unanswered.add(of(database, names).collect(Collectors.toSet()));
         } else if (outcome == Outcome.OK && !keys.isEmpty() && !reply.equals(NO_KEY)) {
             of(database, names).forEach(keys::remove);
         }

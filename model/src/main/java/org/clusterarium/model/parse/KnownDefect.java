@@ -84,7 +84,7 @@ public enum KnownDefect {
     RESET_REPEATED(Product.VALKEY, "9.0"),
     /**
      * CLUSTER SETSLOT waits for replicas, and a master may abort if that happens in the middle of other work.
-     * Workaround: slots are marked by commands of their own, and keys move by MIGRATE: see SlotRelay.
+     * Workaround: slots are marked by commands of their own, and few are open at once.
      * Source: seen on Valkey 8.1.1.
      */
     SETSLOT_WAITS(Product.VALKEY, "8.0"),

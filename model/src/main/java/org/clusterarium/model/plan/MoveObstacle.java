@@ -8,6 +8,12 @@ public enum MoveObstacle implements ReasonCode {
     BUS_IS_DEAF("node {0} does not hear what node {1} says of itself: does the cluster bus between them work?"),
     KEYS_UNCONFIRMED("{0} did not confirm some keys in time. If clients deleted them meanwhile, they may be back"),
     FOREIGN_KEY("BUSYKEY: the target already has keys of this slot, foreign ones or copies of a broken MIGRATE{0}"),
+    MARK_CHANGED(
+            "another tool has changed the migration mark of the slot at {0}, so the slot was not handed over. Stop that tool, and run cluster fix"),
+    PAUSED_INSIDE(
+            "The move has stopped with these slots half moved: {0}. Clients find every key, but a failover can lose keys of these slots. Resume soon"),
+    CANCELLED_INSIDE(
+            "The move was cancelled with these slots half moved: {0}. Clients find every key, but a failover can lose keys of these slots. Undo the move, or plan a fix to complete them"),
     BUSY_AGAIN("BUSYKEY although replacing"),
     MOVE_TOO_SLOW("IOERR: source and target did not finish in time");
 

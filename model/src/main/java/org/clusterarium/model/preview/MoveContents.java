@@ -16,8 +16,9 @@ import org.clusterarium.model.topology.SlotSet;
  * @param figures key counts and sizes of these slots; 0 for all other slots
  * @param risks risks that can only be found by querying the keys and the servers
  * @param areLoginsKnown whether each new replica and its master have told their logins
+ * @param roundTripMicros from this program to the farthest source
  */
-public record MoveContents(SlotFigures figures, List<Risk> risks, boolean areLoginsKnown) {
+public record MoveContents(SlotFigures figures, List<Risk> risks, boolean areLoginsKnown, long roundTripMicros) {
     public static final MoveContents UNKNOWN = ofRisks(List.of());
 
     public MoveContents {
@@ -46,11 +47,11 @@ public record MoveContents(SlotFigures figures, List<Risk> risks, boolean areLog
                 all.add(new Risk.MovesBlocked(finding));
             }
         }
-        return new MoveContents(figures, all, areLoginsKnown);
+        return new MoveContents(figures, all, areLoginsKnown, roundTripMicros);
     }
 
     /** Contents with risks only, for a plan whose slots were not measured. */
     public static MoveContents ofRisks(List<Risk> risks) {
-        return new MoveContents(SlotFigures.UNKNOWN, risks, false);
+        return new MoveContents(SlotFigures.UNKNOWN, risks, false, 0);
     }
 }

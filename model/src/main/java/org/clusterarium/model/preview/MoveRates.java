@@ -9,7 +9,7 @@ import org.clusterarium.model.deployment.DeploymentKind;
  * @param bytesPerSecond of one pair of nodes
  * @param millisPerSlot fixed time per slot, even an empty one
  * @param allKeysPerSecond of all pairs together, infinite for no limit
- * @param isMeasured whether a move was seen on these servers; until then estimates are a range
+ * @param isMeasured whether a move was seen on these servers; estimates then have a narrower range
  */
 public record MoveRates(
         double keysPerSecond,
@@ -17,9 +17,9 @@ public record MoveRates(
         double millisPerSlot,
         double allKeysPerSecond,
         boolean isMeasured) {
-    public static final MoveRates DEFAULT = new MoveRates(60_000, 100e6, 0.2, Double.POSITIVE_INFINITY, false);
+    public static final MoveRates DEFAULT = new MoveRates(75_000, 100e6, 0.2, Double.POSITIVE_INFINITY, false);
 
-    /** An optimistic guess at the rates of Java nodes in a window with its probe at work: their slots are not relayed, so each takes a MIGRATE of its own. */
+    /** An optimistic guess at the rates of Java nodes in a window with its probe at work. */
     private static final MoveRates LAB = new MoveRates(60_000, 100e6, 1, Double.POSITIVE_INFINITY, false);
 
     /**
@@ -38,10 +38,24 @@ public record MoveRates(
     /** One measurement changes the rates by at most this factor, up or down. */
     private static final double MAX_FACTOR = 50;
 
-    /** Measured slowdown factor of busy servers compared with idle ones. */
-    private static final int SLOWER_WHEN_BUSY = 10;
+    /** Other servers and machines are at most this much faster than the usual rates, or slower. */
+    private static final int FASTER = 3;
 
-    private static final long MIN_GUESS_MILLIS = 1_000;
+    private static final int SLOWER = 4;
+
+    /** A move differs by this factor from one that was measured on the same servers. */
+    private static final double SPREAD_OF_MEASURED = 1.5;
+
+    private static final long MIN_UPPER_MILLIS = 3_000;
+
+    /** Round trips that nothing hides: the checks before the first keys and after the last ones. */
+    private static final int FIXED_ROUND_TRIPS = 80;
+
+    /** Each slot needs a MIGRATE of its own, and only so many commands are in flight. */
+    private static final int SLOTS_PER_ROUND_TRIP = 15;
+
+    /** The keys of one list move without a pause, and the next list takes two round trips. */
+    private static final int KEYS_PER_ROUND_TRIP = 4_000;
 
     public static MoveRates of(DeploymentKind kind) {
         return kind == DeploymentKind.EMBEDDED_LAB ? LAB : DEFAULT;
@@ -84,8 +98,18 @@ public record MoveRates(
      * @param isMeasured as {@link #isMeasured()}
      */
     static Estimate estimate(long millis, boolean isMeasured) {
-        long least = Math.max(MIN_GUESS_MILLIS, millis);
-        return isMeasured ? new Estimate(millis, millis) : new Estimate(least, least * SLOWER_WHEN_BUSY);
+        if (isMeasured) {
+            return new Estimate(Math.round(millis / SPREAD_OF_MEASURED), Math.round(millis * SPREAD_OF_MEASURED));
+        }
+        long whole = millis + OVERHEAD_MILLIS;
+        return new Estimate(whole / FASTER, Math.max(MIN_UPPER_MILLIS, whole * SLOWER));
+    }
+
+    /** The milliseconds that the distance from this program to the servers adds to a move. */
+    static long distanceMillis(long roundTripMicros, long slots, long keys) {
+        return (FIXED_ROUND_TRIPS + slots / SLOTS_PER_ROUND_TRIP + keys / KEYS_PER_ROUND_TRIP)
+                * roundTripMicros
+                / 1_000;
     }
 
     /** Milliseconds that one move takes. */
@@ -94,7 +118,7 @@ public record MoveRates(
         return Math.round(seconds * 1_000 + slots * millisPerSlot);
     }
 
-    /** How long something will take, in milliseconds; a range where nothing like it was measured here yet. */
+    /** How long something will take, in milliseconds. */
     public record Estimate(long minMillis, long maxMillis) {
         public boolean isRange() {
             return minMillis < maxMillis;

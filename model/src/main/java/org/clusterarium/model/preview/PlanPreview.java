@@ -152,11 +152,17 @@ public record PlanPreview(
                 nodes,
                 movedKeys,
                 sampleMissedBigKeys ? OptionalLong.of(movedBytes.getAsLong() + bytes) : movedBytes,
-                millis + waiting + (sampleMissedBigKeys ? longestOfOneNode(big) : 0),
+                millis + waiting + distanceMillis(contents) + (sampleMissedBigKeys ? longestOfOneNode(big) : 0),
                 isMeasured,
                 all,
                 checksWith(contents),
                 true);
+    }
+
+    /** Measured rates include the distance already. */
+    private long distanceMillis(MoveContents contents) {
+        long slots = moves.stream().mapToLong(one -> one.move().slots().size()).sum();
+        return isMeasured ? 0 : MoveRates.distanceMillis(contents.roundTripMicros(), slots, movedKeys.orElse(0));
     }
 
     /** Updates the checks for which a survey lacks the facts. Inspecting the slots also queries the formats of source and target. */

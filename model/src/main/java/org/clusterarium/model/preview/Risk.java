@@ -95,15 +95,6 @@ public sealed interface Risk {
     @Rated(Level.LOW)
     record KeysUnseen(long seen, long all) implements Risk {}
 
-    /**
-     * Slots with few keys move by a slower method than the servers support, because the user lacks ACL permissions.
-     *
-     * @param grant the command that gives this user the missing permissions
-     */
-    @WireName("SlowerWay")
-    @Rated(Level.LOW)
-    record SlowerMethod(String grant) implements Risk {}
-
     /** The servers migrate these slots themselves: no rate limit applies, and a pause discards the progress of the current batch. */
     @WireName("ByServers")
     @Rated(Level.LOW)

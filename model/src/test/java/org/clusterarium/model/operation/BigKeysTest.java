@@ -26,13 +26,15 @@ class BigKeysTest {
         MoveOptions options = MoveOptions.DEFAULT.withBigKeys(big);
 
         SlotMigrationPipeline move = new SlotMigrationPipeline(
-                SlotSet.of(new SlotRange(7, 7)), ENDS, slot -> SlotSituation.FRESH, options, 1);
+                SlotSet.of(new SlotRange(7, 7)),
+                ENDS,
+                slot -> SlotSituation.FRESH,
+                options,
+                SlotMigrationPipeline.Window.of(1));
         answer(move, OK);
         answer(move, OK);
         answer(move, SlotMigrationTest.keys("a", "b", "big", "c"));
-        assertThat(answer(move, OK)).isEqualTo("a b within 1000 ms");
-        assertThat(answer(move, OK)).isEqualTo("big within 40000 ms");
-        assertThat(answer(move, OK)).isEqualTo("c within 1000 ms");
+        assertThat(answer(move, OK)).containsExactly("a b within 1000 ms", "big within 40000 ms", "c within 1000 ms");
         assertThat(move.movedKeys()).isEqualTo(4);
     }
 
@@ -45,10 +47,14 @@ class BigKeysTest {
         assertThat(BigKeys.NONE.timeoutMillis(keys, SIZE)).isEqualTo(1_000);
     }
 
-    /** Answers the next action; tells what it was if it moves keys. */
-    private static String answer(SlotMigrationPipeline move, NodeReply answer) {
-        Request request = move.take(SIZE).getFirst();
-        move.answered(request, answer);
+    /** Answers the next wave; tells which keys it has moved. */
+    private static List<String> answer(SlotMigrationPipeline move, NodeReply answer) {
+        List<Request> wave = move.take(SIZE);
+        wave.forEach(request -> move.answered(request, answer));
+        return wave.stream().map(BigKeysTest::told).toList();
+    }
+
+    private static String told(Request request) {
         StringBuilder told = new StringBuilder();
         request.keys()
                 .forEach(key ->

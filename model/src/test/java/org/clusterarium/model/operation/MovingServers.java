@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.plan.Clusters;
@@ -71,8 +70,6 @@ final class MovingServers {
 
     private int writes;
     private int selected;
-    /** The transaction of a relay whose connection was lost: it may still wait in the source's buffers. */
-    private Runnable waiting = () -> {};
 
     /** @param databases that clients use, 1 or 2 */
     MovingServers(int databases, SlotSet ofFirst, SlotSet ofSecond, SlotSet ofThird) {
@@ -96,10 +93,15 @@ final class MovingServers {
         return server;
     }
 
+    /** Several keys share a slot, so that it needs several MIGRATE commands. */
+    static String key(int number) {
+        return "{k" + number / 6 + "}" + number;
+    }
+
     /** A client sets or deletes a key of one of the slots; what it must ask for is as in getNodeByQuery. */
     void write(SplittableRandom random, int keys) {
         int database = random.nextInt(databases);
-        String key = "k" + random.nextInt(keys);
+        String key = key(random.nextInt(keys));
         int slot = HashSlot.of(key.getBytes(StandardCharsets.UTF_8));
         Server owner = servers.values().stream()
                 .filter(server -> server.owned.get(slot))
@@ -124,10 +126,19 @@ final class MovingServers {
         written.get(database).put(key, value);
     }
 
+    /** What an interrupted move of version 1.0 has left: the target imports the slots and has copies, and the source has no marks. */
+    void leaveRelayCopies(SlotSet slots) {
+        Server source = server(ENDS.source());
+        Server target = server(ENDS.target());
+        slots.stream().forEach(slot -> {
+            target.importing.put(slot, ENDS.source());
+            keys(source, slot, 0)
+                    .forEach(key ->
+                            target.data.get(0).put(key, source.data.get(0).get(key)));
+        });
+    }
+
     NodeReply execute(Request request, SplittableRandom random) {
-        if (request.isRelay()) {
-            return relay(server(request.node()), request, random);
-        }
         List<NodeReply> replies = new ArrayList<>();
         for (NodeCommand command : request.commands()) {
             replies.add(execute(request, command, random));
@@ -155,9 +166,6 @@ final class MovingServers {
             }
             case "MIGRATE" -> {
                 return migrate(server, request.slot(), command, random);
-            }
-            case "EXISTS" -> {
-                return exists(server, request.slot(), command.text(1), random);
             }
             default -> throw new AssertionError("Unknown command " + command);
         }
@@ -192,62 +200,6 @@ final class MovingServers {
 
     private static String text(byte[] key) {
         return new String(key, StandardCharsets.UTF_8);
-    }
-
-    /** Copies, lets a client write, and releases the slot if that changed none of the keys; any answer may be lost. */
-    private NodeReply relay(Server source, Request relay, SplittableRandom random) {
-        Server target = server(ENDS.target());
-        if (!target.importing.containsKey(relay.slot())) {
-            throw new AssertionError("Copies went to a node that refuses them");
-        }
-        Map<String, String> copies = new TreeMap<>();
-        for (byte[] key : relay.keys()) {
-            copies.put(text(key), String.valueOf(source.data.get(0).get(text(key))));
-        }
-        copies.values().removeIf("null"::equals);
-        target.data.get(0).putAll(copies);
-        write(random, 40);
-        boolean[] isReleased = {false};
-        Runnable release = () -> {
-            boolean isSame = relay.keys().stream()
-                    .map(MovingServers::text)
-                    .allMatch(key -> String.valueOf(copies.get(key))
-                            .equals(String.valueOf(source.data.get(0).get(key))));
-            if (isSame && !copies.isEmpty() && source.owned.get(relay.slot())) {
-                source.migrating.put(relay.slot(), ENDS.target());
-                source.data.get(0).keySet().removeAll(copies.keySet());
-                isReleased[0] = true;
-            }
-        };
-        if (random.nextInt(8) == 0) {
-            waiting = random.nextInt(3) > 0 ? release : () -> {};
-            return LOST;
-        }
-        release.run();
-        if (!isReleased[0]) {
-            target.data.get(0).keySet().removeAll(copies.keySet());
-            return SlotRelay.DECLINED;
-        }
-        return keys(source, relay.slot(), 0).isEmpty() ? OK : SlotRelay.KEYS_LEFT;
-    }
-
-    /** After its second answer the source has read all that was sent before. */
-    private NodeReply exists(Server source, int slot, String key, SplittableRandom random) {
-        if (random.nextBoolean()) {
-            settle();
-        }
-        boolean isThere = source.data.get(0).containsKey(key);
-        NodeReply answer = !isThere && source.migrating.containsKey(slot)
-                ? new NodeReply.Error("ASK " + slot)
-                : new NodeReply.Int(isThere ? 1 : 0);
-        settle();
-        return answer;
-    }
-
-    /** The source has read what was sent to it. */
-    void settle() {
-        waiting.run();
-        waiting = () -> {};
     }
 
     private NodeReply migrate(Server source, int slot, NodeCommand command, SplittableRandom random) {

@@ -19,7 +19,6 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationJournal.JournalEntry;
-import org.clusterarium.model.operation.OperationState.MoveConcurrency;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery.StepAdvice;

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,6 +26,7 @@ import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
 import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
+import org.clusterarium.model.operation.SlotMigrationPipeline.Window;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
@@ -33,11 +35,12 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SlotMigrationTest {
-    private static final int KEYS = 40;
+    private static final int KEYS = 120;
     private static final BatchSize SIZE = BatchSize.FIRST;
     private static final SlotSet REST = SlotSet.of(new SlotRange(8_192, 16_383));
 
@@ -46,21 +49,23 @@ class SlotMigrationTest {
     void afterAnyFaultEveryWriteEndsAtTheOneOwner() {
         Seeds.each(300, random -> {
             int window = random.nextInt(1, 17);
-            boolean relays = random.nextBoolean();
+            boolean hasCopies = random.nextBoolean();
             SlotMigration.Nodes ends = random.nextBoolean() ? ENDS : MovingServers.ENDS_THAT_AWAIT_BUS;
             SlotSet moving = slotsOfKeys();
-            MovingServers servers = new MovingServers(relays ? 1 : 2, SlotSet.ALL.minus(REST), SlotSet.EMPTY, REST);
+            MovingServers servers = new MovingServers(hasCopies ? 1 : 2, SlotSet.ALL.minus(REST), SlotSet.EMPTY, REST);
             for (int i = 0; i < KEYS; i++) {
                 servers.write(random, KEYS);
+            }
+            if (hasCopies) {
+                servers.leaveRelayCopies(moving);
             }
             int crashes = 0;
             boolean complete = false;
             while (!complete && crashes++ < 60) {
-                MoveOptions options = new MoveOptions(relays ? 1 : 2, false, 6, true).withRelay(relays, relays);
-                SlotMigrationPipeline move =
-                        new SlotMigrationPipeline(moving, ends, slot -> situation(servers, slot), options, window);
+                MoveOptions options = new MoveOptions(hasCopies ? 1 : 2, false, 6, true).withRelayCopies(hasCopies);
+                SlotMigrationPipeline move = new SlotMigrationPipeline(
+                        moving, ends, slot -> situation(servers, slot), options, Window.of(window));
                 complete = run(servers, move, random, random.nextInt(4) > 0 ? random.nextInt(120) : 100_000);
-                servers.settle();
             }
             assertThat(complete).isTrue();
             assertThat(servers.damage()).isEmpty();
@@ -79,7 +84,7 @@ class SlotMigrationTest {
                 MovingServers.ENDS_THAT_AWAIT_BUS,
                 slot -> SlotSituation.FRESH,
                 MoveOptions.DEFAULT,
-                4);
+                Window.of(4));
         List<NodeId> told = new ArrayList<>();
         int asked = 0;
         while (!move.isFinished()) {
@@ -106,7 +111,13 @@ class SlotMigrationTest {
         int commands = 0;
         List<Request> underWay = new ArrayList<>();
         while (!move.isFinished()) {
+            if (random.nextInt(400) == 0) {
+                move.halt();
+            }
             underWay.addAll(move.take(size));
+            if (underWay.isEmpty()) {
+                continue;
+            }
             Request action = underWay.remove(random.nextInt(underWay.size()));
             if (commands++ == commandsUntilDeath) {
                 return false;
@@ -114,7 +125,7 @@ class SlotMigrationTest {
             boolean lostBefore = random.nextInt(20) == 0;
             boolean lostAfter = random.nextInt(20) == 0;
             if (!action.keys().isEmpty() && random.nextInt(20) == 0) {
-                move.answered(action, MigrateCommand.WITHHELD);
+                move.answered(action, random.nextBoolean() ? MigrateCommand.WITHHELD : MigrateCommand.POSTPONED);
                 continue;
             }
             NodeReply answer = lostBefore ? LOST : servers.execute(action, random);
@@ -137,7 +148,7 @@ class SlotMigrationTest {
     private static SlotSet slotsOfKeys() {
         List<Integer> slots = new ArrayList<>();
         for (int i = 0; i < KEYS; i++) {
-            int slot = HashSlot.of(("k" + i).getBytes(StandardCharsets.UTF_8));
+            int slot = HashSlot.of(MovingServers.key(i).getBytes(StandardCharsets.UTF_8));
             if (!REST.contains(slot)) {
                 slots.add(slot);
             }
@@ -154,7 +165,7 @@ class SlotMigrationTest {
             List<NodeId> nodes = List.of(ENDS.source(), ENDS.target(), id(2));
             Request request = next(move);
             sent.add(List.of("source: ", "target: ", "other: ").get(nodes.indexOf(request.node())) + words(request));
-            move.answered(!isList(request) ? OK : listed ? keys() : keys("a"));
+            answer(move, !isList(request) ? OK : listed ? keys() : keys("a"));
             listed |= isList(request);
         }
         assertThat(sent)
@@ -173,8 +184,8 @@ class SlotMigrationTest {
     @Test
     void noOwnerIsAnnouncedBeforeAllDatabasesAreEmptyAtOnce() {
         SlotMigration move = new SlotMigration(7, ENDS, SlotSituation.FRESH, MoveOptions.DEFAULT.withDatabases(3));
-        move.answered(OK);
-        move.answered(OK);
+        answer(move, OK);
+        answer(move, OK);
 
         for (int database : new int[] {2, 0}) {
             assertThat(move.next(SIZE, false))
@@ -184,18 +195,18 @@ class SlotMigrationTest {
                             "SELECT 1; CLUSTER GETKEYSINSLOT 7 1000; SELECT 0",
                             "SELECT 2; CLUSTER GETKEYSINSLOT 7 1000; SELECT 0");
             for (int from = 0; from < 3; from++) {
-                move.answered(from == database ? keys("key") : keys());
+                answer(move, from == database ? keys("key") : keys());
             }
             assertThat(words(next(move)))
                     .startsWith((database == 0 ? "" : "SELECT 2; ") + "MIGRATE 10.0.0.1 7001  " + database);
-            move.answered(OK);
+            answer(move, OK);
         }
-        move.answered(keys());
-        move.answered(new NodeReply.Error("LOADING"));
-        move.answered(keys());
+        answer(move, keys());
+        answer(move, new NodeReply.Error("LOADING"));
+        answer(move, keys());
         assertThat(move.next(SIZE, false)).as("one did not tell").hasSize(3);
         for (int from = 0; from < 3; from++) {
-            move.answered(keys());
+            answer(move, keys());
         }
         assertThat(tellsTarget(next(move))).isTrue();
     }
@@ -204,16 +215,16 @@ class SlotMigrationTest {
     void aForeignKeyAtTheTargetStopsTheMoveAndOurOwnCopyDoesNot() {
         assertThat(Outcome.of(BUSY)).isEqualTo(Outcome.KEY_EXISTS);
         SlotMigration fresh = toMigrate(SlotSituation.FRESH);
-        fresh.answered(BUSY);
+        answer(fresh, BUSY);
         // the first of three has gone, and the second is in the way
-        fresh.answered(keys("mine", "theirs"));
+        answer(fresh, keys("mine", "theirs"));
         assertThat(next(fresh).node()).isEqualTo(ENDS.target());
-        fresh.answered(keys("gone", "theirs"));
+        answer(fresh, keys("gone", "theirs"));
         assertThat(fresh.failure().orElseThrow().text()).startsWith("BUSYKEY").contains("(one is theirs)");
         SlotMigration silent = toMigrate(SlotSituation.FRESH);
-        silent.answered(BUSY);
-        silent.answered(new NodeReply.Error("NOPERM"));
-        silent.answered(new NodeReply.Error("NOPERM"));
+        answer(silent, BUSY);
+        answer(silent, new NodeReply.Error("NOPERM"));
+        answer(silent, new NodeReply.Error("NOPERM"));
         assertThat(silent.failure().orElseThrow().text()).startsWith("BUSYKEY").endsWith("copies of a broken MIGRATE");
         SlotMigration carriedOn = toMigrate(SlotSituation.OPEN, MoveOptions.DEFAULT.withOwnCopies(true));
         assertThat(words(next(carriedOn))).startsWith("MIGRATE").contains("REPLACE");
@@ -221,26 +232,26 @@ class SlotMigrationTest {
         assertThat(words(next(ofSomebody))).startsWith("MIGRATE").doesNotContain("REPLACE");
         SlotMigration uncertain = toMigrate(SlotSituation.FRESH);
         assertThat(words(next(uncertain))).startsWith("MIGRATE").doesNotContain("REPLACE");
-        uncertain.answered(TIMEOUT);
+        answer(uncertain, TIMEOUT);
         assertThat(words(next(uncertain))).isEqualTo("CLUSTER COUNTKEYSINSLOT 7");
-        uncertain.answered(OK);
-        uncertain.answered(keys("a"));
+        answer(uncertain, OK);
+        answer(uncertain, keys("a"));
         assertThat(words(next(uncertain))).startsWith("MIGRATE").contains("REPLACE");
     }
 
     @Test
     void aTargetThatIsFullEndsTheMoveAndOneThatNeverAnswersEndsItAfterSomeAttempts() {
         SlotMigration full = toMigrate(SlotSituation.FRESH);
-        full.answered(new NodeReply.Error("ERR Target instance replied with error: OOM command not allowed"));
+        answer(full, new NodeReply.Error("ERR Target instance replied with error: OOM command not allowed"));
         assertThat(full.failure().orElseThrow().text()).contains("OOM");
         SlotMigration slow = toMigrate(SlotSituation.FRESH);
         for (int i = 0; i < 4; i++) {
-            slow.answered(TIMEOUT);
-            slow.answered(OK);
-            slow.answered(keys("a"));
+            answer(slow, TIMEOUT);
+            answer(slow, OK);
+            answer(slow, keys("a"));
         }
         assertThat(slow.failure()).isEmpty();
-        slow.answered(TIMEOUT);
+        answer(slow, TIMEOUT);
         assertThat(slow.failure().orElseThrow().text()).contains("IOERR").contains("5 attempts");
     }
 
@@ -248,7 +259,7 @@ class SlotMigrationTest {
     @ValueSource(strings = {"LOADING Redis is loading", "NOREPLICAS Not enough good replicas to write."})
     void aTemporaryRefusalIsRetried(String refusal) {
         SlotMigration move = toMigrate(SlotSituation.FRESH);
-        move.answered(new NodeReply.Error(refusal));
+        answer(move, new NodeReply.Error(refusal));
         assertThat(move.failure()).isEmpty();
         assertThat(next(move).attempt()).isEqualTo(1);
     }
@@ -256,7 +267,7 @@ class SlotMigrationTest {
     @Test
     void stoppingEndsWhatIsOpenAndOpensNothingMore() {
         SlotMigrationPipeline move = new SlotMigrationPipeline(
-                SlotSet.of(new SlotRange(0, 9)), ENDS, slot -> SlotSituation.FRESH, MoveOptions.DEFAULT, 2);
+                SlotSet.of(new SlotRange(0, 9)), ENDS, slot -> SlotSituation.FRESH, MoveOptions.DEFAULT, Window.of(2));
         List<Request> commands = move.take(SIZE);
         assertThat(commands).hasSize(2);
         assertThat(move.take(SIZE)).describedAs("nothing is given twice").isEmpty();
@@ -271,6 +282,46 @@ class SlotMigrationTest {
         assertThat(move.doneSlots()).isEqualTo(2);
         assertThat(move.isComplete()).isFalse();
         assertThat(move.failures()).isEmpty();
+    }
+
+    @Test
+    void theKeysOfALargeSlotLeaveTogetherAndAHaltLeavesItOpen() {
+        SlotMigrationPipeline move = new SlotMigrationPipeline(
+                SlotSet.of(new SlotRange(0, 1)), ENDS, slot -> SlotSituation.FRESH, MoveOptions.DEFAULT, Window.of(2));
+        NodeReply many = keys(IntStream.range(0, 1_000).mapToObj(i -> "k" + i).toArray(String[]::new));
+        for (int wave = 0; wave < 3; wave++) {
+            move.take(SIZE)
+                    .forEach(request ->
+                            move.answered(request, !isList(request) ? OK : request.slot() == 0 ? many : keys("a")));
+        }
+        List<Request> batches = move.take(SIZE);
+        assertThat(batches).filteredOn(request -> request.slot() == 0).hasSize(10);
+        move.halt();
+        batches.forEach(request -> move.answered(request, request.slot() == 0 ? MigrateCommand.POSTPONED : OK));
+        while (!move.isFinished()) {
+            for (Request request : move.take(SIZE)) {
+                assertThat(request.keys()).isEmpty();
+                move.answered(request, !isList(request) ? OK : request.slot() == 0 ? many : keys());
+            }
+        }
+        assertThat(move.leftOpen()).isEqualTo(SlotSet.ofSlots(Set.of(0)));
+        assertThat(move.doneSlots()).isEqualTo(1);
+        assertThat(move.failures()).isEmpty();
+        assertThat(move.isComplete()).isFalse();
+    }
+
+    /** A stop waits until the open slots are closed. */
+    @ParameterizedTest
+    @CsvSource({"600, 1", "100, 10", "1, 64", "1000000, 1"})
+    void noMoreSlotsAreOpenThanCanSoonBeClosed(long keysInEach, int open) {
+        SlotMigrationPipeline move = new SlotMigrationPipeline(
+                SlotSet.of(new SlotRange(0, 127)),
+                ENDS,
+                slot -> SlotSituation.FRESH,
+                MoveOptions.DEFAULT,
+                new Window(64, slot -> keysInEach));
+        assertThat(move.take(new MigrateTuning(0, 15_000).size(new OperationPace(4_000))))
+                .hasSize(open);
     }
 
     @Test
@@ -306,7 +357,7 @@ class SlotMigrationTest {
     @Test
     void aReplyThatIsNoListDoesNotCountAsAnEmptySlot() {
         SlotMigration move = new SlotMigration(7, ENDS, SlotSituation.FRESH, MoveOptions.DEFAULT);
-        Stream.of(OK, OK, OK).forEach(move::answered);
+        Stream.of(OK, OK, OK).forEach(reply -> answer(move, reply));
         assertThat(move.failure().orElseThrow().text()).contains("something else than a list");
     }
 
@@ -317,7 +368,7 @@ class SlotMigrationTest {
                 ENDS,
                 slot -> slot == 0 ? SlotSituation.SOURCE_TOLD : SlotSituation.FRESH,
                 MoveOptions.DEFAULT,
-                5);
+                Window.of(5));
         List<Boolean> quietly = new ArrayList<>();
         while (!move.isFinished()) {
             for (Request command : move.take(SIZE)) {
@@ -336,7 +387,7 @@ class SlotMigrationTest {
     @Test
     void aWaveThatIsRepeatedAfterATimeoutDoesNotBroadcastEachSlot() {
         SlotMigrationPipeline move = new SlotMigrationPipeline(
-                SlotSet.of(new SlotRange(0, 4)), ENDS, slot -> SlotSituation.FRESH, MoveOptions.DEFAULT, 5);
+                SlotSet.of(new SlotRange(0, 4)), ENDS, slot -> SlotSituation.FRESH, MoveOptions.DEFAULT, Window.of(5));
         NodeReply late = new NodeReply.Unreachable("no answer in time", TroubleKind.NO_ANSWER);
         List<Boolean> quietlyAgain = new ArrayList<>();
         while (!move.isFinished()) {
@@ -405,9 +456,9 @@ class SlotMigrationTest {
 
     private static SlotMigration toMigrate(SlotSituation situation, MoveOptions options) {
         SlotMigration move = new SlotMigration(7, ENDS, situation, options);
-        move.answered(OK);
-        move.answered(OK);
-        move.answered(keys("a"));
+        answer(move, OK);
+        answer(move, OK);
+        answer(move, keys("a"));
         return move;
     }
 
@@ -436,10 +487,12 @@ class SlotMigrationTest {
         return move.next(SIZE, false).get(0);
     }
 
+    /** Each reply answers one request; in a wave of MIGRATE commands, the replies follow their order. */
     private static void answer(SlotMigration move, NodeReply... replies) {
-        for (NodeReply reply : replies) {
-            next(move);
-            move.answered(reply);
+        for (int i = 0; i < replies.length; ) {
+            for (Request request : move.isAboutToSendKeys() ? move.next(SIZE, false) : List.of(next(move))) {
+                move.answered(request.keys(), replies[i++]);
+            }
         }
     }
 }

@@ -146,7 +146,7 @@ class PlanPreviewTest {
         assertThat(PlanPreview.of(plan, picture, MoveRates.DEFAULT.limitedTo(1_000), plan.movedSlots())
                         .millis())
                 .as("servers that move slots by themselves keep no pace")
-                .isCloseTo(50_000, within(1_000L));
+                .isCloseTo(40_000, within(1_000L));
         assertThat(preview.movedKeys()).as("a guess is not told as a count").isEmpty();
     }
 
@@ -517,6 +517,15 @@ class PlanPreviewTest {
     }
 
     @Test
+    void theDistanceToTheServersCountsInTheDuration() {
+        ClusterPicture picture = ClusterPicture.of(Clusters.fresh(3, 0, 1));
+        Plan plan = ReshardPlanner.plan(picture, new ReshardRequest.Number(id(1), 1_500, List.of(id(0))));
+        PlanPreview near = PlanPreview.of(plan, picture, MoveRates.DEFAULT);
+        PlanPreview far = near.with(new MoveContents(SlotFigures.UNKNOWN, List.of(), false, 20_000));
+        assertThat(far.millis() - near.millis()).isEqualTo(180 * 20);
+    }
+
+    @Test
     void estimatesFollowWhatWasSeen() {
         MoveRates usual = MoveRates.DEFAULT;
         long expected = usual.millis(1_000, 60_000, 0);
@@ -525,9 +534,9 @@ class PlanPreviewTest {
         assertThat(usual.after(10, 100, 60_000)).isEqualTo(usual);
         assertThat(MoveRates.estimate(200, usual.isMeasured()))
                 .as("before the first move")
-                .isEqualTo(new Estimate(1_000, 10_000));
+                .isEqualTo(new Estimate(166, 3_000));
         assertThat(MoveRates.estimate(200, usual.after(1_000, 60_000, 2_000).isMeasured()))
-                .isEqualTo(new Estimate(200, 200));
+                .isEqualTo(new Estimate(133, 300));
         assertThat(usual.after(5_000, 0, 400)).isEqualTo(usual);
     }
 }

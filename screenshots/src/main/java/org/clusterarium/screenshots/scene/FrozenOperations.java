@@ -83,7 +83,8 @@ final class FrozenOperations implements Operations, Inspection {
                         .picture()
                         .figures(),
                 List.of(),
-                false));
+                false,
+                0));
     }
 
     @Override

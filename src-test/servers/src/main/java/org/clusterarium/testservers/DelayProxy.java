@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -28,6 +30,7 @@ public final class DelayProxy implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicLong roundTrips = new AtomicLong();
     private volatile long oneWayNanos;
+    private volatile boolean sparesMigrate;
 
     private record Parcel(byte[] bytes, long dueNanos) {}
 
@@ -55,6 +58,12 @@ public final class DelayProxy implements AutoCloseable {
     /** Changes the distance, also for open connections. */
     public void delay(Duration roundTrip) {
         oneWayNanos = roundTrip.toNanos() / 2;
+    }
+
+    /** Does not delay the connections of MIGRATE, which begin with SELECT. Servers that announce proxies then stay near each other. */
+    public DelayProxy sparingMigrate() {
+        sparesMigrate = true;
+        return this;
     }
 
     /** How often a client has sent its first bytes, or more bytes after a reply, summed over all connections. */
@@ -86,23 +95,33 @@ public final class DelayProxy implements AutoCloseable {
         sockets.add(far);
         far.setTcpNoDelay(true);
         AtomicBoolean isAnswered = new AtomicBoolean(true);
-        pass(near, far, () -> roundTrips.addAndGet(isAnswered.getAndSet(false) ? 1 : 0), () -> {});
-        pass(far, near, () -> {}, () -> isAnswered.set(true));
+        AtomicReference<Boolean> isSpared = new AtomicReference<>();
+        pass(near, far, isSpared, () -> roundTrips.addAndGet(isAnswered.getAndSet(false) ? 1 : 0), () -> {});
+        pass(far, near, isSpared, () -> {}, () -> isAnswered.set(true));
     }
 
-    private void pass(Socket from, Socket to, Runnable onDeparture, Runnable onArrival) {
+    private void pass(
+            Socket from, Socket to, AtomicReference<Boolean> isSpared, Runnable onDeparture, Runnable onArrival) {
         BlockingQueue<Parcel> road = new LinkedBlockingQueue<>();
-        Thread.ofPlatform().daemon().start(() -> read(from, road, onDeparture));
+        Thread.ofPlatform().daemon().start(() -> read(from, road, isSpared, onDeparture));
         Thread.ofPlatform().daemon().start(() -> write(road, to, onArrival));
     }
 
-    private void read(Socket from, BlockingQueue<Parcel> road, Runnable onDeparture) {
+    private void read(
+            Socket from, BlockingQueue<Parcel> road, AtomicReference<Boolean> isSpared, Runnable onDeparture) {
         byte[] buffer = new byte[BUFFER];
         try {
             InputStream in = from.getInputStream();
             for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
                 onDeparture.run();
-                road.add(new Parcel(Arrays.copyOf(buffer, count), System.nanoTime() + oneWayNanos));
+                if (isSpared.get() == null) {
+                    isSpared.set(sparesMigrate
+                            && new String(buffer, 0, count, StandardCharsets.ISO_8859_1)
+                                    .startsWith("*2\r\n$6\r\nSELECT"));
+                }
+                road.add(new Parcel(
+                        Arrays.copyOf(buffer, count),
+                        System.nanoTime() + (Boolean.TRUE.equals(isSpared.get()) ? 0 : oneWayNanos)));
             }
         } catch (IOException closed) {
             // the end is passed on like everything else

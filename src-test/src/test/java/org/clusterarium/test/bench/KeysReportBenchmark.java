@@ -45,7 +45,7 @@ class KeysReportBenchmark {
         double[][] ours = new double[Figure.values().length][ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             measure(theirs, round, "redis-check-rdb", file.toString());
-            measure(ours, round, Movers.program().toString(), "keys", "report", file.toString());
+            measure(ours, round, BuiltProgram.path().toString(), "keys", "report", file.toString());
         }
         BenchReport report = new BenchReport("keys-report-" + keys / 1_000_000);
         report.put("file, bytes", Files.size(file));

@@ -43,7 +43,7 @@ class LogReadingBenchmark {
         double[] ours = new double[ROUNDS];
         double[] grep = new double[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
-            ours[round] = seconds("has replaced", Movers.program().toString(), "incident", "read", logs.toString());
+            ours[round] = seconds("has replaced", BuiltProgram.path().toString(), "incident", "read", logs.toString());
             grep[round] = seconds("election won", "grep", "-rhiE", "fail|election", logs.toString());
         }
         BenchReport report = new BenchReport("log-reading");

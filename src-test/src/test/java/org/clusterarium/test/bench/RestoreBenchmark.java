@@ -158,7 +158,7 @@ class RestoreBenchmark {
 
     private String program(String command) {
         String environment = "CLUSTERARIUM_CONFIG_DIR=" + folder + " CLUSTERARIUM_STATE_DIR=" + folder.resolve("state");
-        return environment + " " + Movers.program() + " cluster " + command;
+        return environment + " " + BuiltProgram.path() + " cluster " + command;
     }
 
     private static Cost measured(CliCluster cluster, List<String> commands) throws IOException {

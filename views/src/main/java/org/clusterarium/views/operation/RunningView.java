@@ -22,6 +22,7 @@ import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.Suspensions;
 import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -293,7 +294,8 @@ final class RunningView extends VBox {
                 .filter(why -> why.what() == PlanObstacle.HEIR_MISSING || why.what() == PlanObstacle.HEIR_NOT_READY)
                 .isPresent();
         List<String> unrestored = hasEnded ? unrestoredSettings(words, state) : List.of();
-        String contentKey = host + "" + unrestored
+        Optional<String> halfMoved = Suspensions.notice(state).map(words::reason);
+        String contentKey = host + "" + unrestored + halfMoved
                 + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
                 + interrupted + awaited + problem + keysLeft
                 + model.areKeysUncounted().getValue() + isDone
@@ -314,6 +316,7 @@ final class RunningView extends VBox {
             shown.addAll(verification(words, state));
         }
         unrestored.forEach(setting -> shown.add(warning(setting)));
+        halfMoved.map(RunningView::warning).ifPresent(shown::add);
         if (!problem.isEmpty()) {
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
         }

@@ -194,7 +194,7 @@ public final class PlanWords {
             case Risk.AtomicProposed(var source) -> of(source);
             case Risk.RolesSaved() -> of();
             case Risk.FunctionsDiffer(var source, var target, var libraries) -> of(source, target, libraries);
-            case Risk.SlowerMethod(var grant) -> of(grant);
+
             case Risk.WaitsForReplicas(var slots, var millis) -> of(slots, quantities.duration(millis));
             case Risk.Memory(var target, var after, var max, var guess) ->
                 of(target, quantities.bytes(after), quantities.bytes(max));

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -45,7 +44,6 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -374,10 +372,6 @@ public abstract class OperationCommand extends ServerCommand {
                 context, environment.journals(console::warn), plan, now, options, planned.pace(), report)) {
             untilBegun.close();
             run.guardBy(lock);
-            if (yes) {
-                PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
-                run.slowerMoveRisk().map(words::risk).ifPresent(console::warn);
-            }
             return report.follow(session, run, () -> {
                 OperationState end = run.run(now);
                 boolean isFailedCreate = plan.kind() == PlanKind.CREATE && end.phase() == OperationPhase.FAILED;

@@ -30,6 +30,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Remedy;
+import org.clusterarium.model.operation.Suspensions;
 import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -258,6 +259,7 @@ final class OperationReport implements OperationListener {
                                 || doubt.what() == PlanObstacle.FAILED_IN_HANDOVER
                                 || doubt.what() == PlanObstacle.CHECK_TARGET_RESTARTED)
                         .toList());
+                Suspensions.notice(state).ifPresent(open -> console.println("[WARNING] " + open.text() + "."));
                 texts(FailoverBlock.warnings(state)).forEach(block -> console.println("[WARNING] " + block + "."));
                 state.unrestoredPriorities()
                         .values()

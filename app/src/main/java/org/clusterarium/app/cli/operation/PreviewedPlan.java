@@ -97,7 +97,7 @@ public record PreviewedPlan(
 
     /** Returns a copy with the risks that need no scan of keys. Used when the user skips the preview. */
     PreviewedPlan withoutScan(OperationContext context) {
-        return withFound(() -> MoveContents.ofRisks(MoveRisks.withoutScan(context, plan, topology(), method)));
+        return withFound(() -> MoveRisks.withoutScan(context, plan, topology(), method));
     }
 
     private PreviewedPlan withFound(Supplier<MoveContents> search) {

@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.connect;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
@@ -35,6 +36,9 @@ public interface DataSource {
 
     /** A connection over which one thread writes keys. Any thread may close it, which aborts a blocked read or write. */
     interface KeyWriter extends AutoCloseable {
+        /** The command with which keys are written. */
+        NodeCommand RESTORE = NodeCommand.of("RESTORE-ASKING");
+
         /** Sends the buffered commands and empties the buffer. Blocks while the server does not read. */
         void write(CommandBuffer commands) throws IOException;
 

@@ -8,40 +8,35 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.app.engine.connect.DirectSocket.DirectConnector;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.deployment.RespReader.ReplyBound;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * Sends blocking commands such as MIGRATE to one node, group by group, on its own connection and thread. A server executes all commands it has read from a
- * connection before it serves another client, so a large batch stalls all others. The next group is therefore sent only after the previous one is answered. Groups
- * overlap only if the round trip takes more than half as long as a group.
+ * connection before it serves another client, so a large batch stalls all others. {@link Pacing} says when the next group may leave.
  */
 final class MigratePipeline implements AutoCloseable {
-    private static final int MAX_GROUPS_IN_FLIGHT = 16;
-    private static final long MIN_GROUP_NANOS = 50_000;
+    private static final long MAX_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** A connection that was idle for this long is checked before use, in case the server has closed it. */
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final GatewayOptions options;
     private final DirectConnector connector;
-    private final RoundTrip roundTrip;
-    private final ExecutorService thread;
-    /** Estimated time that the server needs for one group. */
-    private long groupNanos = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private final ExecutorService thread;
+
+    private long lastUseNanos = System.nanoTime();
     private volatile long blockingMillis;
 
-    /** Measures the round trip to the node, in nanoseconds. */
-    @FunctionalInterface
-    interface RoundTrip {
-        long nanos(DirectSocket socket) throws IOException;
-    }
-
     /** @param node the address at which the node is reachable */
-    MigratePipeline(GatewayOptions options, NodeAddress node, RoundTrip roundTrip) {
-        this.roundTrip = roundTrip;
+    MigratePipeline(GatewayOptions options, NodeAddress node) {
         this.options = options;
         this.connector = new DirectConnector(options, node);
         this.thread = Executors.newSingleThreadExecutor(task ->
@@ -54,74 +49,122 @@ final class MigratePipeline implements AutoCloseable {
     }
 
     /**
-     * Sends groups until one meets an error or gets no answer.
+     * Sends groups until one meets an error or gets no answer, or the time for one call is over.
      *
      * @param groups of commands that must arrive together; at least one
      * @return the replies to what was sent, in order; never fails
      */
-    CompletionStage<List<NodeReply>> send(List<List<NodeCommand>> groups) {
-        return CompletableFuture.supplyAsync(() -> carryOut(groups), thread);
+    CompletionStage<List<NodeReply>> send(List<List<NodeCommand>> groups, Pacing pacing) {
+        return CompletableFuture.supplyAsync(() -> carryOut(new Turn(groups, pacing)), thread);
     }
 
-    private List<NodeReply> carryOut(List<List<NodeCommand>> groups) {
-        List<NodeReply> replies = new ArrayList<>();
-        long longest = 0;
-        for (List<NodeCommand> group : groups) {
-            for (NodeCommand command : group) {
-                longest = Math.max(longest, DirectSocket.blockingMillis(command));
-            }
-        }
-        blockingMillis = longest;
-        int sent = 0;
-        try {
-            DirectSocket socket = connector.connection();
-            long roundTripNanos = roundTrip.nanos(socket);
-            socket.timeout(options.limits().commandTimeout().toMillis() + blockingMillis);
-            int window = (int) Math.min(MAX_GROUPS_IN_FLIGHT, 1 + Math.round((double) roundTripNanos / groupNanos));
-            long began = System.nanoTime();
-            int answered = 0;
-            boolean noError = true;
-            CommandBuffer nextGroup = new CommandBuffer();
-            groups.get(0).forEach(nextGroup::add);
-            // after an error, send nothing more, but read the replies to the groups in flight
-            while (answered < sent || noError && sent < groups.size()) {
-                while (noError && sent < groups.size() && sent - answered < window) {
-                    // count before writing: a partly written group may have arrived
-                    sent++;
-                    socket.write(nextGroup);
-                    // encode the next group while the node is busy, so that it does not wait for us
-                    if (sent < groups.size()) {
-                        groups.get(sent).forEach(nextGroup::add);
+    /** See {@link org.clusterarium.model.deployment.ClusterGateway#roundTripMicros}. */
+    CompletionStage<Long> roundTripMicros() {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return TimeUnit.NANOSECONDS.toMicros(
+                                connector.connection().roundTripNanos());
+                    } catch (IOException | RuntimeException unanswered) {
+                        connector.disconnect();
+                        return 0L;
                     }
-                }
-                for (int i = groups.get(answered).size(); i > 0; i--) {
-                    NodeReply reply = socket.reply(ReplyBound.DATA);
-                    replies.add(reply);
-                    noError &= !(reply instanceof NodeReply.Error);
-                }
-                answered++;
+                },
+                thread);
+    }
+
+    private List<NodeReply> carryOut(Turn turn) {
+        blockingMillis = turn.timeoutMillis * turn.window;
+        try {
+            if (System.nanoTime() - lastUseNanos > IDLE_NANOS) {
+                connector.dropIfEnded();
             }
-            updateGroupNanos(answered, window, System.nanoTime() - began, roundTripNanos);
+            DirectSocket socket = connector.connection();
+            socket.timeout(options.limits().commandTimeout().toMillis() + blockingMillis);
+            turn.run(socket);
         } catch (IOException | RuntimeException e) {
             connector.disconnect();
+            turn.lose(FailureText.reply(e));
+        } finally {
+            blockingMillis = 0;
+            lastUseNanos = System.nanoTime();
+        }
+        return turn.replies;
+    }
+
+    /** The groups of one call, and how far they are. */
+    private static final class Turn {
+        private final List<List<NodeCommand>> groups;
+        private final List<NodeReply> replies = new ArrayList<>();
+        private final CommandBuffer nextGroup = new CommandBuffer();
+        private final long timeoutMillis;
+        private final int window;
+        private final long gapNanos;
+        private long dueNanos;
+        private int sent;
+        private int answered;
+        private boolean hasError;
+
+        Turn(List<List<NodeCommand>> groups, Pacing pacing) {
+            this.groups = groups;
+            timeoutMillis = groups.stream()
+                    .flatMap(List::stream)
+                    .mapToLong(DirectSocket::blockingMillis)
+                    .max()
+                    .orElse(0);
+            window = pacing.inFlight(timeoutMillis);
+            gapNanos = window == 1 ? 0 : TimeUnit.MICROSECONDS.toNanos(pacing.gapMicros());
+        }
+
+        void run(DirectSocket socket) throws IOException {
+            long began = System.nanoTime();
+            dueNanos = began;
+            groups.getFirst().forEach(nextGroup::add);
+            write(socket);
+            while (answered < sent || maySend(began)) {
+                if (sent - answered < window && maySend(began)) {
+                    write(socket);
+                } else {
+                    read(socket);
+                }
+            }
+        }
+
+        private boolean maySend(long beganNanos) {
+            return !hasError && sent < groups.size() && System.nanoTime() - beganNanos < MAX_TURN_NANOS;
+        }
+
+        private void write(DirectSocket socket) throws IOException {
+            LockSupport.parkNanos(dueNanos - System.nanoTime());
+            // a late group makes the next one late too: groups that catch up would arrive together
+            dueNanos = Math.max(dueNanos, System.nanoTime() - gapNanos / 2) + gapNanos;
+            // count before writing: a partly written group may have arrived
+            sent++;
+            socket.write(nextGroup);
+            // encode the next group while the node is busy, so that it does not wait for us
+            if (sent < groups.size()) {
+                groups.get(sent).forEach(nextGroup::add);
+            }
+        }
+
+        private void read(DirectSocket socket) throws IOException {
+            for (int i = groups.get(answered).size(); i > 0; i--) {
+                NodeReply reply = socket.reply(ReplyBound.DATA);
+                replies.add(reply);
+                hasError |= reply instanceof NodeReply.Error;
+            }
+            answered++;
+        }
+
+        /** Gives this reply to each command that was sent and has none. */
+        void lose(NodeReply why) {
             int expected = groups.subList(0, Math.max(1, sent)).stream()
                     .mapToInt(List::size)
                     .sum();
-            NodeReply lost = FailureText.reply(e);
             while (replies.size() < expected) {
-                replies.add(lost);
+                replies.add(why);
             }
-        } finally {
-            blockingMillis = 0;
         }
-        return replies;
-    }
-
-    private void updateGroupNanos(int groups, int window, long nanos, long roundTripNanos) {
-        long nanosPerGroup = nanos / groups;
-        // take the smaller estimate: either the node was always busy, or each full window also waited for one round
-        // trip
-        groupNanos = Math.max(MIN_GROUP_NANOS, Math.min(nanosPerGroup, window * nanosPerGroup - roundTripNanos));
     }
 
     /** Ends the wait for the commands in flight. */

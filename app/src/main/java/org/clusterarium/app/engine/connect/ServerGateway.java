@@ -27,9 +27,9 @@ import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.deployment.SecretLabels;
 import org.clusterarium.model.deployment.SecretParameters;
-import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.deployment.Verdict;
 import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -249,11 +249,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     /** {@inheritDoc} The logs record it as one command, because it can send millions. */
     @Override
     public KeyWriter writer(NodeAddress node) throws IOException {
-        if (!CommandPolicy.permitsStep(mode, SlotRelay.COPY)) {
-            throw new CommandRefusedException(SlotRelay.COPY, mode);
+        if (!CommandPolicy.permitsStep(mode, KeyWriter.RESTORE)) {
+            throw new CommandRefusedException(KeyWriter.RESTORE, mode);
         }
         NodeAddress reachableTarget = routes.reachable(node);
-        return exchanges.run(reachableTarget, SlotRelay.COPY, socket -> NodeReply.Text.OK, () -> {
+        return exchanges.run(reachableTarget, KeyWriter.RESTORE, socket -> NodeReply.Text.OK, () -> {
             DirectSocket socket = DirectSocket.open(options, reachableTarget);
             socket.timeout(Math.max(options.limits().commandTimeout().toMillis(), WRITE_TIMEOUT_MILLIS));
             return socket;
@@ -358,32 +358,18 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
 
         @Override
-        public CompletionStage<List<NodeReply>> sendPaced(NodeAddress node, List<List<NodeCommand>> groups) {
+        public CompletionStage<List<NodeReply>> sendPaced(
+                NodeAddress node, List<List<NodeCommand>> groups, Pacing pacing) {
             NodeAddress reachableTarget = reachable(node);
             return sendIfPermitted(
-                    reachableTarget, ClusterGateway.flat(groups), () -> direct.sendInTurn(reachableTarget, groups));
+                    reachableTarget,
+                    ClusterGateway.flat(groups),
+                    () -> direct.sendInTurn(reachableTarget, groups, pacing));
         }
 
         @Override
-        public CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
-            return policy.test(mode, SlotRelay.COPY)
-                    ? direct.canRelay(reachable(source), reachable(target))
-                    : CompletableFuture.completedStage(false);
-        }
-
-        /** Relays slots. The logs record the commands that the servers execute: first those of the target, then those of the source. */
-        @Override
-        public CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
-            SlotRelay reachableTarget =
-                    new SlotRelay(reachable(relay.source()), reachable(relay.target()), relay.owner(), relay.loads());
-            return sendIfPermitted(
-                    reachableTarget.target(),
-                    reachableTarget.atTarget(),
-                    () -> sendIfPermitted(
-                                    reachableTarget.source(),
-                                    reachableTarget.atSource(),
-                                    () -> direct.relay(reachableTarget).thenApply(KeyRelay::perCommand))
-                            .thenApply(KeyRelay::perSlot));
+        public CompletionStage<Long> roundTripMicros(NodeAddress node) {
+            return closed ? CompletableFuture.completedStage(0L) : direct.roundTripMicros(reachable(node));
         }
 
         @Override

@@ -19,7 +19,7 @@ import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -33,7 +33,7 @@ final class SocketTransport implements Transport {
     private final GatewayOptions options;
     private final Map<String, DirectLink> links = new ConcurrentHashMap<>();
     private final Map<String, MigratePipeline> pipelines = new ConcurrentHashMap<>();
-    private final Map<List<String>, KeyRelay> relays = new ConcurrentHashMap<>();
+
     private volatile long timeoutMillis;
 
     SocketTransport(GatewayOptions options) {
@@ -74,46 +74,29 @@ final class SocketTransport implements Transport {
         }
     }
 
-    /** Breaks the connections to a node, and the relays in which it takes part; see {@link ClusterGateway#abort}. */
+    /** Breaks the connections to a node; see {@link ClusterGateway#abort}. */
     void abort(NodeAddress node) {
         Optional.ofNullable(links.get(node.hostAndPort())).ifPresent(link -> link.connector.abort());
         Optional.ofNullable(pipelines.get(node.hostAndPort())).ifPresent(MigratePipeline::abort);
-        relays.forEach((ends, relay) -> {
-            if (ends.contains(node.hostAndPort())) {
-                relay.abort();
-            }
-        });
     }
 
     /** Sends groups of commands one after the other; see {@link ClusterGateway#sendPaced}. */
-    CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
-        return pipelines
-                .computeIfAbsent(
-                        node.hostAndPort(), address -> new MigratePipeline(options, node, DirectSocket::roundTripNanos))
-                .send(groups);
+    CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups, Pacing pacing) {
+        return pipeline(node).send(groups, pacing);
     }
 
-    /** Returns whether keys can be relayed between these reachable addresses; see {@link ClusterGateway#canRelay}. */
-    CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
-        return relay(source, target).isWorthwhile();
+    /** See {@link ClusterGateway#roundTripMicros}. */
+    CompletionStage<Long> roundTripMicros(NodeAddress node) {
+        return pipeline(node).roundTripMicros();
     }
 
-    /** Relays keys between reachable addresses; see {@link ClusterGateway#relay}. */
-    CompletionStage<List<NodeReply>> relay(SlotRelay order) {
-        return relay(order.source(), order.target()).send(order);
-    }
-
-    private KeyRelay relay(NodeAddress source, NodeAddress target) {
-        return relays.computeIfAbsent(
-                List.of(source.hostAndPort(), target.hostAndPort()), pair -> new KeyRelay(options, source, target));
+    private MigratePipeline pipeline(NodeAddress node) {
+        return pipelines.computeIfAbsent(node.hostAndPort(), address -> new MigratePipeline(options, node));
     }
 
     @Override
     public void close() {
-        // loops, because a method reference would load its class even for an empty map
-        for (KeyRelay relay : relays.values()) {
-            relay.close();
-        }
+        // a loop, because a method reference would load its class even for an empty map
         for (MigratePipeline pipeline : pipelines.values()) {
             pipeline.close();
         }

@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Measures the keys of slots with MEMORY USAGE, which samples five elements of a collection. A node is asked for a few hundred keys at a time, which takes it less
+ * Measures the keys of slots with MEMORY USAGE, which samples five elements of a collection. A node reads a few hundred of these commands at a time, which takes it less
  * than a millisecond, and serves its clients between.
  */
 public final class KeyWeights {
@@ -92,7 +92,7 @@ public final class KeyWeights {
     /**
      * Measures the keys of these slots on a node. Keys that the node does not report are left out. A cancelled scan returns what it has measured.
      *
-     * @param maxKeys limit per database; above it, each slot is sampled
+     * @param maxKeys limit per database; above it, each slot is sampled; with 0 the keys are only counted
      */
     public Weights at(NodeAddress node, SlotSet slots, long maxKeys) {
         NodeScan search = new NodeScan(node);
@@ -125,6 +125,9 @@ public final class KeyWeights {
             counts.forEach((slot, count) -> keys.merge(slot, count, Long::sum));
             long total = counts.values().stream().mapToLong(Long::longValue).sum();
             double share = Math.min(1, (double) maxKeys / Math.max(1, total));
+            if (maxKeys == 0) {
+                return;
+            }
             Map<SlotPlace, NodeCommand> batch = new LinkedHashMap<>();
             long listed = 0;
             for (Map.Entry<Integer, Long> slot : counts.entrySet()) {
@@ -244,7 +247,7 @@ public final class KeyWeights {
         private final AtomicLong measuredKeys = new AtomicLong();
 
         /**
-         * Leaves a server at least as much time for its clients as the scan takes.
+         * Creates a limit.
          *
          * @param keysPerSecond limit per server
          * @param nodes number of nodes that are scanned
@@ -263,7 +266,7 @@ public final class KeyWeights {
         void pauseAfter(int keys, long nanos) {
             if (keysPerSecond > 0) {
                 progress.reached(new SurveyProgress.Counts(0, nodes, measuredKeys.addAndGet(keys)));
-                LockSupport.parkNanos(Math.max(nanos, TimeUnit.SECONDS.toNanos(keys) / keysPerSecond - nanos));
+                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(keys) / keysPerSecond - nanos);
             }
         }
     }

@@ -1,6 +1,5 @@
 package org.clusterarium.app.engine.operation;
 
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +14,10 @@ import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.monitor.survey.KeyFormat;
 import org.clusterarium.app.engine.operation.NodeRoutes.PeerPorts;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.operation.MigrateCommand.BigKeys;
+import org.clusterarium.model.operation.MoveConcurrency;
 import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.MoveMethod;
-import org.clusterarium.model.operation.Operation;
-import org.clusterarium.model.operation.OperationState.MoveConcurrency;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion.Product;
@@ -42,13 +39,16 @@ import org.clusterarium.model.topology.NodeId;
 public final class ServerCapabilities {
     /** No server was asked: every server has SETSLOT and MIGRATE. */
     public static final ServerCapabilities MINIMAL =
-            new ServerCapabilities(Map.of(), Set.of(), Set.of(), PeerPorts.AS_ANNOUNCED, MoveMethod.KEY_BY_KEY);
+            new ServerCapabilities(Map.of(), Set.of(), Map.of(), PeerPorts.AS_ANNOUNCED, MoveMethod.KEY_BY_KEY);
 
     /** Maximum slots per atomic migration task. Each task forks its source once, and a pause discards what the task has sent. */
     private static final int SLOTS_PER_TASK = 4_096;
 
-    /** Slots per relayed step. On each change of slot ownership, all nodes write their config to disk while clients wait. */
-    private static final int RELAYED_PER_STEP = 256;
+    /** Slots per step by MIGRATE. On each change of slot ownership, all nodes write their config to disk while clients wait. */
+    private static final int SLOTS_PER_STEP = 256;
+
+    /** From this round trip on, a step spends more time on its checks than on its keys. */
+    private static final long FAR_MICROS = 2_000;
 
     /** Slots per step in a small lab, where the overhead of each step and wave outweighs the time for the keys. */
     private static final int LAB_SLOTS_PER_STEP = 1_024;
@@ -59,26 +59,29 @@ public final class ServerCapabilities {
     /** Several sources may feed one target. A source opens and closes the slots of one step while the keys of another travel, so it never waits for us. */
     private static final MoveConcurrency BY_MIGRATE = new MoveConcurrency(2, 16);
 
+    /** More steps of a source run side by side, to hide the round trips of their checks. */
+    private static final MoveConcurrency BY_MIGRATE_FROM_AFAR = new MoveConcurrency(4, 16);
+
     /** Concurrency for MIGRATESLOTS: one job per source, because cancelling ends all its jobs. A target may import from several sources. */
     private static final MoveConcurrency BY_MIGRATESLOTS = new MoveConcurrency(1, 8);
 
     private final Map<NodeId, ServerFeatures> features;
     private final Set<NodeId> withOpenSlots;
-    private final Set<Route> relayRoutes;
+    private final Map<NodeId, Long> roundTrips;
     private final PeerPorts ports;
     private final MoveMethod method;
 
     private ServerCapabilities(
             Map<NodeId, ServerFeatures> features,
             Set<NodeId> withOpenSlots,
-            Set<Route> relayRoutes,
+            Map<NodeId, Long> roundTrips,
             PeerPorts ports,
             MoveMethod method) {
         this.method = method;
         this.ports = ports;
         this.features = features;
         this.withOpenSlots = withOpenSlots;
-        this.relayRoutes = relayRoutes;
+        this.roundTrips = roundTrips;
     }
 
     /**
@@ -115,11 +118,11 @@ public final class ServerCapabilities {
             }
         }
         NodeRoutes addresses = new NodeRoutes(now, plan.nodes(), context.secrets());
-        Map<Route, CompletableFuture<Boolean>> relays = new LinkedHashMap<>();
-        routes.forEach(route -> relays.put(
-                route,
-                context.gateway()
-                        .canRelay(addresses.addressOf(route.source()), addresses.addressOf(route.target()))
+        Map<NodeId, CompletableFuture<Long>> roundTrips = new TreeMap<>();
+        routes.forEach(route -> roundTrips.computeIfAbsent(
+                route.source(),
+                source -> context.gateway()
+                        .roundTripMicros(addresses.addressOf(source))
                         .toCompletableFuture()));
         Map<String, CompletableFuture<List<NodeReply>>> ports =
                 PeerPorts.ask(context.gateway(), peers(routes, steps, addresses, now));
@@ -129,7 +132,9 @@ public final class ServerCapabilities {
                         .filter(node -> !node.openSlots().isEmpty())
                         .map(ClusterNode::id)
                         .toList()),
-                relays.keySet(),
+                roundTrips.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, one -> one.getValue().join())),
                 PeerPorts.of(ports),
                 method);
         TargetReplicas replicas = new TargetReplicas(
@@ -139,12 +144,6 @@ public final class ServerCapabilities {
         routes.forEach(route -> checks.requireKeys(route, plan.kind(), replicas));
         checks.requireSafeMethod(steps, plan.kind(), replicas);
         fullSyncs.forEach(checks::requireFullSync);
-        // keep only the routes that can be relayed; this changes the result, which holds the key set of this map
-        relays.entrySet()
-                .removeIf(route -> !route.getValue().join()
-                        || !hasFewKeys(
-                                now.node(route.getKey().source()),
-                                asked.of(route.getKey().source())));
         return asked;
     }
 
@@ -167,12 +166,6 @@ public final class ServerCapabilities {
         return now.masters().stream()
                 .map(master -> addresses.addressOf(master.id()))
                 .toList();
-    }
-
-    /** Whether the node has so few keys per slot that nearly every slot can be relayed. */
-    private static boolean hasFewKeys(Optional<ClusterNode> node, ServerFeatures features) {
-        return node.filter(source -> features.keys() <= (long) source.slots().size() * SlotRelay.MAX_KEYS / 2)
-                .isPresent();
     }
 
     /** The source and target of a key migration or a full sync. */
@@ -272,9 +265,14 @@ public final class ServerCapabilities {
         }
     }
 
-    /** Whether slots with few keys should be relayed through this process instead of sent by MIGRATE. */
-    public boolean canRelay(SlotMove move) {
-        return !driver(move).isAtomic() && relayRoutes.contains(new Route(move.source(), move.target()));
+    /** The round trip from this program to a source of keys, in microseconds; 0 for other nodes. */
+    public long roundTripMicros(NodeId source) {
+        return roundTrips.getOrDefault(source, 0L);
+    }
+
+    /** The longest round trip to a source of keys, in microseconds. */
+    public long longestRoundTripMicros() {
+        return roundTrips.values().stream().mapToLong(Long::longValue).max().orElse(0);
     }
 
     /** Whether source or target wait for their replicas whenever one of these slots is marked. */
@@ -302,11 +300,6 @@ public final class ServerCapabilities {
         return features.values().stream()
                 .flatMap(server -> server.version().stream())
                 .anyMatch(defect::affects);
-    }
-
-    /** Whether {@link #canRelay} holds for any move. */
-    public boolean canRelay() {
-        return !relayRoutes.isEmpty();
     }
 
     /** Whether the node may hold a big key at all. */
@@ -347,15 +340,17 @@ public final class ServerCapabilities {
         if (isSmallLab()) {
             return LAB_SLOTS_PER_STEP;
         }
-        return usesAtomicMigration()
-                ? SLOTS_PER_TASK
-                : canRelay() ? RELAYED_PER_STEP : Operation.DEFAULT_SLOTS_PER_STEP;
+        return usesAtomicMigration() ? SLOTS_PER_TASK : SLOTS_PER_STEP;
     }
 
-    /** How many slots of a move are open at once. Relayed slots are open only for milliseconds, so more are allowed. A limit below the default is kept. */
-    public int openSlots(SlotMove move, int wanted) {
-        int max = isSmallLab() ? LAB_SLOTS_PER_STEP : canRelay(move) ? RELAYED_PER_STEP : wanted;
-        return wanted >= RunnerOptions.DEFAULT.openSlots() ? max : wanted;
+    /**
+     * How many slots of a move may be open at once: all of a step, because their keys set a limit too. The wanted number holds if it is below the default, or if
+     * each SETSLOT waits for replicas.
+     */
+    public int openSlots(SlotMove move, int wanted, ClusterTopology now) {
+        return wanted < RunnerOptions.DEFAULT.openSlots() || waitsForReplicas(move, now)
+                ? wanted
+                : Math.max(wanted, slotsPerStep());
     }
 
     /** Whether all servers are Java nodes with so little data that a large wave is soon closed again. */
@@ -372,7 +367,9 @@ public final class ServerCapabilities {
     public MoveConcurrency concurrency() {
         boolean allPush =
                 features.values().stream().allMatch(one -> one.migrations().contains("MIGRATESLOTS"));
-        return !usesAtomicMigration() ? BY_MIGRATE : allPush ? BY_MIGRATESLOTS : MoveConcurrency.DISJOINT;
+        return !usesAtomicMigration()
+                ? (longestRoundTripMicros() >= FAR_MICROS ? BY_MIGRATE_FROM_AFAR : BY_MIGRATE)
+                : allPush ? BY_MIGRATESLOTS : MoveConcurrency.DISJOINT;
     }
 
     private boolean usesAtomicMigration() {

@@ -17,8 +17,8 @@ import org.clusterarium.model.topology.SlotSet;
  * @param databases how many the nodes have
  */
 public record SlotKeys(BlockingGateway gateway, int databases) {
-    /** Commands per pipelined batch; below the capacity of the gateway's queue. */
-    static final int PIPELINE = 500;
+    /** Commands per round trip. A server reads a few hundred of them at a time, and serves its clients in between. */
+    public static final int PIPELINE = 5_000;
 
     /** The key count of each non-empty slot, over all databases. Slots that the node does not report are left out. */
     public Map<Integer, Long> at(NodeAddress node, SlotSet slots) {

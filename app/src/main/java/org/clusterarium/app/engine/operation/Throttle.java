@@ -7,8 +7,7 @@ import org.clusterarium.model.topology.SlotSet;
 /** Limits the combined key and slot rates of all moves of an operation. After each batch, the sender waits in proportion to its size. Not thread-safe. */
 public final class Throttle {
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
-    /** Minimum number of batches per second, so that a slow pace is also an even one. */
-    private static final int BATCHES_PER_SECOND = 20;
+
     /** Maximum delay, in seconds, that is made up for afterwards, as on a busy machine. */
     private static final double MAX_LATE_SECONDS = 0.5;
 
@@ -66,9 +65,7 @@ public final class Throttle {
 
     /** Maximum number of keys in one batch, at least 1. */
     public int maxKeys() {
-        return pace.isLimited()
-                ? (int) Math.clamp(pace.keysPerSecond() / BATCHES_PER_SECOND, 1, Integer.MAX_VALUE)
-                : Integer.MAX_VALUE;
+        return pace.keysPerBatch();
     }
 
     private void catchUp(long nowNanos) {

@@ -21,6 +21,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Certificates;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** At a server that answers when the test says so. */
 class SocketTransportTest {
+    private static final Pacing NEAR = Pacing.of(0, 1_000, 15_000);
 
     private static final NodeReply OK = NodeReply.Text.of("OK");
 
@@ -77,7 +79,7 @@ class SocketTransportTest {
     }
 
     private static CompletableFuture<List<NodeReply>> inTurn(SocketTransport transport, NodeAddress node, int groups) {
-        return transport.sendInTurn(node, echoes(groups)).toCompletableFuture();
+        return transport.sendInTurn(node, echoes(groups), NEAR).toCompletableFuture();
     }
 
     private static List<List<NodeCommand>> echoes(int groups) {
@@ -86,20 +88,18 @@ class SocketTransportTest {
                 .toList();
     }
 
-    /** The round trip is given, because a busy machine makes a measured one long. */
-    private static MigratePipeline pipeline(ServerSocket server, long roundTripNanos) {
+    private static MigratePipeline pipeline(ServerSocket server) {
         return new MigratePipeline(
                 GatewayOptions.plain(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.DEFAULT),
-                NodeAddress.of("127.0.0.1", server.getLocalPort()),
-                socket -> roundTripNanos);
+                NodeAddress.of("127.0.0.1", server.getLocalPort()));
     }
 
     @Test
     void blockingCommandsAreSentOneByOneAndStopAtAnError() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-                MigratePipeline pipeline = pipeline(server, 0)) {
+                MigratePipeline pipeline = pipeline(server)) {
             CompletableFuture<List<NodeReply>> answers =
-                    pipeline.send(echoes(4)).toCompletableFuture();
+                    pipeline.send(echoes(4), NEAR).toCompletableFuture();
             try (Visit visit = new Visit(server)) {
                 assertThat(visit.heard()).isEqualTo("ECHO 0");
                 assertThat(visit.hasMore()).isFalse();
@@ -108,7 +108,7 @@ class SocketTransportTest {
                 visit.say("-ERR no");
                 assertThat(answers.join()).containsExactly(OK, new NodeReply.Error("ERR no"));
                 CompletableFuture<List<NodeReply>> next =
-                        pipeline.send(echoes(1)).toCompletableFuture();
+                        pipeline.send(echoes(1), NEAR).toCompletableFuture();
                 assertThat(visit.heard()).isEqualTo("ECHO 0");
                 visit.say("+OK");
                 assertThat(next.join()).containsExactly(OK);
@@ -119,9 +119,9 @@ class SocketTransportTest {
     @Test
     void groupsOverlapIfTheServerIsFarAway() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-                MigratePipeline pipeline = pipeline(server, 20_000_000)) {
+                MigratePipeline pipeline = pipeline(server)) {
             CompletableFuture<List<NodeReply>> answers =
-                    pipeline.send(echoes(2)).toCompletableFuture();
+                    pipeline.send(echoes(2), Pacing.of(20_000, 1_000, 15_000)).toCompletableFuture();
             try (Visit visit = new Visit(server)) {
                 assertThat(List.of(visit.heard(), visit.heard())).containsExactly("ECHO 0", "ECHO 1");
                 visit.say("+OK");

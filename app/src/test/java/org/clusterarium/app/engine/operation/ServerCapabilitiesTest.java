@@ -132,11 +132,11 @@ class ServerCapabilitiesTest {
 
         ServerCapabilities lab = ofServersThatSay(java + "used_memory:1000000\r\n");
         assertThat(lab.slotsPerStep()).isEqualTo(1_024);
-        assertThat(lab.openSlots(MOVE, usual)).isEqualTo(1_024);
-        assertThat(lab.openSlots(MOVE, 3)).as("the user wants fewer").isEqualTo(3);
+        assertThat(lab.openSlots(MOVE, usual, NOW)).isEqualTo(1_024);
+        assertThat(lab.openSlots(MOVE, 3, NOW)).as("the user wants fewer").isEqualTo(3);
         for (String other : List.of(java + "used_memory:100000000\r\n", real + "used_memory:1000000\r\n")) {
-            assertThat(ofServersThatSay(other).slotsPerStep()).isEqualTo(128);
-            assertThat(ofServersThatSay(other).openSlots(MOVE, usual)).isEqualTo(usual);
+            assertThat(ofServersThatSay(other).slotsPerStep()).isEqualTo(256);
+            assertThat(ofServersThatSay(other).openSlots(MOVE, usual, NOW)).isEqualTo(256);
         }
     }
 

@@ -8,18 +8,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.operation.RelayCopies;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Tells the copies of an interrupted {@link SlotRelay} from keys that clients cannot read. Both lie in slots that only the target has marked. Blocks. */
+/** Tells the copies of an interrupted move ({@link RelayCopies}) from keys that clients cannot read. Both lie in slots that only the target has marked. Blocks. */
 record CopiedSlots(NodeQueries queries, List<NodeObservation> answers, SlotHoldings holdings) {
-    /** The owner's slot may have grown since the relay. */
-    private static final int MAX_LISTED = 2 * SlotRelay.MAX_KEYS;
+    /** The owner's slot may have grown since the keys were copied. */
+    private static final int MAX_LISTED = 2 * RelayCopies.MAX_KEYS;
 
     /** By importing master, the slots in which the owner has each of its keys too. */
     Map<NodeId, SlotSet> find() {
@@ -49,7 +49,7 @@ record CopiedSlots(NodeQueries queries, List<NodeObservation> answers, SlotHoldi
                 .map(ClusterNode.OpenSlot::slot)
                 .filter(slot -> holdings.keys(slot, target.id()) > 0
                         && holdings.keys(slot, target.id())
-                                <= Math.min(SlotRelay.MAX_KEYS, holdings.keys(slot, owner.id())))
+                                <= Math.min(RelayCopies.MAX_KEYS, holdings.keys(slot, owner.id())))
                 .toList();
     }
 

@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
 import org.clusterarium.app.engine.keys.ShardFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
-import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
@@ -24,7 +24,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
     /** Maximum length of a string that is sent by MSET. Longer ones gain nothing from it. */
     private static final int MAX_TEXT = 4 << 10;
 
-    private static final byte[] RESTORE = bytes(SlotRelay.COPY.name());
+    private static final byte[] RESTORE = bytes(KeyWriter.RESTORE.name());
     private static final byte[] REPLACE = bytes("REPLACE");
     private static final byte[] ABSOLUTE = bytes("ABSTTL");
     private static final byte[] NO_TTL = bytes("0");

@@ -131,18 +131,20 @@ public final class MoveRisks {
     }
 
     /**
-     * Returns the risks that need no scan of keys, for callers that skip {@link #of}. Asks the servers only if there can be one.
+     * Counts the keys that move, and finds the risks that need no scan of keys, for callers that skip {@link #of}.
      */
-    public static List<Risk> withoutScan(OperationContext context, Plan plan, ClusterTopology now, MoveMethod method) {
+    public static MoveContents withoutScan(
+            OperationContext context, Plan plan, ClusterTopology now, MoveMethod method) {
         List<Risk> risks = lockOuts(context.gateway(), plan, now);
-        if (plan.moves().stream()
-                .anyMatch(move ->
-                        method == MoveMethod.ATOMIC || now.node(move.target()).isEmpty())) {
-            ServerCapabilities capabilities = ServerCapabilities.ask(context, plan, plan.steps(), now, method);
-            risks.addAll(ofAtomicMigration(plan, capabilities));
-            oneWayToNewcomers(plan, capabilities, now).forEach(risks::add);
+        if (plan.moves().isEmpty()) {
+            return MoveContents.ofRisks(risks);
         }
-        return risks;
+        MoveRisks scan = new MoveRisks(StepContext.ask(context, plan, now, RunnerOptions.DEFAULT.withMethod(method)));
+        risks.addAll(ofAtomicMigration(plan, scan.capabilities));
+        oneWayToNewcomers(plan, scan.capabilities, now).forEach(risks::add);
+        scan.replicaWaitRisk(now).ifPresent(risks::add);
+        Map<NodeId, KeyWeights.Weights> counted = scan.weigh(scan.slots(move -> true), 0, ScanPace.UNLIMITED);
+        return new MoveContents(figures(counted.values()), risks, false, scan.capabilities.longestRoundTripMicros());
     }
 
     /** The preview knows the versions of members only. */
@@ -184,7 +186,7 @@ public final class MoveRisks {
         replicaWaitRisk(now).ifPresent(risks::add);
         risks.addAll(lockOuts(context.gateway(), plan, now));
         boolean areLoginsKnown = new LoginGuard(context.gateway(), plan, now).examineNewReplicas(risks);
-        Rights.slowerMoveRisk(context).ifPresent(risks::add);
+
         Map<NodeId, SlotSet> migrated =
                 slots(move -> usesMigrate(move) && capabilities.hasRoomForBigKeys(move.source()));
         Map<NodeId, SlotSet> all = slots(move -> true);
@@ -211,7 +213,11 @@ public final class MoveRisks {
         if (seen < total) {
             risks.add(new Risk.KeysUnseen(seen, total));
         }
-        return new MoveContents(all.isEmpty() ? SlotFigures.UNKNOWN : figures(found.values()), risks, areLoginsKnown);
+        return new MoveContents(
+                all.isEmpty() ? SlotFigures.UNKNOWN : figures(found.values()),
+                risks,
+                areLoginsKnown,
+                capabilities.longestRoundTripMicros());
     }
 
     /** Finds users that a master would refuse when it gets its first slots. Findings compare only masters that own slots. */

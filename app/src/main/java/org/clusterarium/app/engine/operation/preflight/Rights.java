@@ -3,49 +3,24 @@ package org.clusterarium.app.engine.operation.preflight;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.engine.connect.RelayCommands;
-import org.clusterarium.app.engine.operation.ServerCapabilities;
 import org.clusterarium.app.engine.operation.step.RequiredRights;
 import org.clusterarium.app.engine.operation.step.RequiredRights.Need;
 import org.clusterarium.app.engine.operation.step.StepContext;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Checks that the servers' ACL lets this user run the steps. Done before the first step, so that nothing is left half done. Blocks. */
 public final class Rights {
-    /** The rights needed to relay slots with few keys, which is faster: see {@link SlotRelay}. */
-    private static final List<String> FOR_RELAY = List.of(
-            "asking",
-            "cluster|countkeysinslot",
-            "cluster|getkeysinslot",
-            "cluster|setslot",
-            "command|info",
-            "del",
-            "dump",
-            "eval",
-            "exec",
-            "exists",
-            "info",
-            "mget",
-            "multi",
-            "pttl",
-            "restore-asking",
-            "unwatch",
-            "watch");
 
     private Rights() {}
 
@@ -99,38 +74,6 @@ public final class Rights {
             String all = refused.stream().map(Throwable::getMessage).collect(Collectors.joining("\n"));
             throw new RefusedException(all, refused.get(0).reason());
         }
-    }
-
-    /** The risk of a slower move for want of rights. Empty if no right is missing, or if another reason rules a relay out as well. */
-    public static Optional<Risk> slowerMoveRisk(StepContext context) {
-        ServerCapabilities capabilities = context.capabilities();
-        Optional<SlotMove> slow = context.plan().moves().stream()
-                .filter(move -> !capabilities.driver(move).isAtomic() && !capabilities.canRelay(move))
-                .findFirst();
-        if (slow.isEmpty() || capabilities.databases() > 1) {
-            return Optional.empty();
-        }
-        List<NodeAddress> ends = Stream.of(slow.get().source(), slow.get().target())
-                .map(context.routes()::addressOf)
-                .toList();
-        boolean supportsRelay = ends.stream()
-                .allMatch(end -> context.gateway()
-                        .sendAll(end, List.of(RelayCommands.VERSION_CHECK, RelayCommands.SUPPORT_CHECKS.get(0)))
-                        .thenApply(replies -> RelayCommands.versionSupportsRelay(replies.get(0))
-                                && RelayCommands.isPossible(replies.get(1)))
-                        .exceptionally(refused -> false)
-                        .toCompletableFuture()
-                        .join());
-        if (!supportsRelay) {
-            return Optional.empty();
-        }
-        SecretSupplier secrets = context.servers().secrets();
-        Set<String> lacking = new TreeSet<>();
-        ends.forEach(end -> lacking.addAll(
-                ask(context.gateway(), secrets, end, Need.of(FOR_RELAY)).join().lacking()));
-        return lacking.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Risk.SlowerMethod(AclRights.grant(login(secrets, ends.getFirst()), lacking, true)));
     }
 
     private static String login(SecretSupplier secrets, NodeAddress node) {

@@ -41,7 +41,6 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +69,6 @@ public final class OperationRun implements AutoCloseable {
 
     /** The capabilities queried during preflight, kept for the first attempt, which follows at once. */
     private volatile @Nullable ServerCapabilities preflightCapabilities;
-
-    private Optional<Risk> slowerMoveRisk = Optional.empty();
 
     /** The steps of the last attempt by their numbers, with the nodes that took part in them. */
     private Map<Integer, PlanStep> carriedOut = Map.of();
@@ -125,7 +122,7 @@ public final class OperationRun implements AutoCloseable {
         }
         run.preflightCapabilities = capabilities;
         run.progress.movesWith(capabilities::driver);
-        run.slowerMoveRisk = Rights.slowerMoveRisk(asked);
+
         return run;
     }
 
@@ -169,11 +166,6 @@ public final class OperationRun implements AutoCloseable {
     public static OperationState left(Path path) throws IOException {
         OperationState state = JournalFile.read(path).state();
         return state.steps(StepStatus.BEGUN).isEmpty() ? state : state.after(new OperationEvent.Interrupted());
-    }
-
-    /** The risk that missing ACL rights make the moves slower; empty for reopened operations. */
-    public Optional<Risk> slowerMoveRisk() {
-        return slowerMoveRisk;
     }
 
     public Path journal() {

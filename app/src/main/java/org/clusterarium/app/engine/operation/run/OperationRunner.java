@@ -26,11 +26,11 @@ import org.clusterarium.app.engine.operation.step.StepProgress;
 import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.app.engine.operation.verify.ReadBack;
 import org.clusterarium.app.engine.operation.verify.ServerReader;
+import org.clusterarium.model.operation.MoveConcurrency;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.operation.OperationState.MoveConcurrency;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
@@ -126,10 +126,6 @@ public final class OperationRunner {
      * @throws IOException if the journal cannot be written; what was under way has come to a safe point
      */
     public OperationState run() throws IOException {
-        if (context.capabilities().canRelay() && !state.copies()) {
-            // a relay can leave copies of keys at a target, and a recovery must know that before the first one is made
-            journalAndApply(new OperationEvent.Copying());
-        }
         startReady();
         reportProgress();
         while (!running.isEmpty()) {
@@ -243,7 +239,7 @@ public final class OperationRunner {
         }
     }
 
-    /** Asks for a stop at the next safe point: slots that are open are brought to their end. Safe to call from any thread. */
+    /** Asks for a stop at the next safe point: open slots are completed, unless they are large. Safe to call from any thread. */
     public void pause() {
         inbox.add(() -> pendingStop = pendingStop == null ? new OperationEvent.Pause() : pendingStop);
     }
@@ -410,7 +406,10 @@ public final class OperationRunner {
             readBack.ifPresent(result -> recordVerification(number, result));
             journalAndApply(new OperationEvent.Done(number));
         } else if (step.failure().isEmpty()) {
-            journalAndApply(new OperationEvent.Stopped(number));
+            journalAndApply(
+                    done.leftOpen().isEmpty()
+                            ? new OperationEvent.Stopped(number)
+                            : new OperationEvent.Suspended(number, done.leftOpen()));
         } else {
             journalAndApply(new OperationEvent.Failed(number, step.failure().orElseThrow()));
         }
@@ -474,7 +473,7 @@ public final class OperationRunner {
                 stopRunning();
             }
         }
-        boolean mustBeWritten = event instanceof OperationEvent.Begun || event instanceof OperationEvent.Copying;
+        boolean mustBeWritten = event instanceof OperationEvent.Begun;
         if (journalFailure == null || !mustBeWritten) {
             state = after;
         }

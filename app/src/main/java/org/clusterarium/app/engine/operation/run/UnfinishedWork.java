@@ -21,7 +21,6 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.operation.AtomicMove;
 import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.MoveMethod;
@@ -30,6 +29,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.RelayCopies;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.operation.SlotSituation;
 import org.clusterarium.model.operation.Successor;
@@ -323,11 +323,11 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
 
     private void remove(NodeId target, int slot) {
         // keys are copied in the first database only
-        NodeCommand list = new SlotPlace(slot, 0).list(SlotRelay.MAX_KEYS);
+        NodeCommand list = new SlotPlace(slot, 0).list(RelayCopies.MAX_KEYS);
         for (List<byte[]> keys = send(target, List.of(list)).texts();
                 !keys.isEmpty();
                 keys = send(target, List.of(list)).texts()) {
-            send(target, SlotRelay.drop(keys));
+            send(target, RelayCopies.drop(keys));
         }
         send(target, SlotCommands.setSlots(SlotSet.ofSlots(List.of(slot)), "STABLE"));
     }

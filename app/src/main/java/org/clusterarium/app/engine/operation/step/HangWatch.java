@@ -16,7 +16,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.SlotRelay;
+import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -126,18 +126,13 @@ final class HangWatch implements ClusterGateway {
     }
 
     @Override
-    public CompletionStage<List<NodeReply>> sendPaced(NodeAddress node, List<List<NodeCommand>> groups) {
-        return watched(node, groups.getFirst().size(), () -> gateway.sendPaced(node, groups));
+    public CompletionStage<List<NodeReply>> sendPaced(NodeAddress node, List<List<NodeCommand>> groups, Pacing pacing) {
+        return watched(node, groups.getFirst().size(), () -> gateway.sendPaced(node, groups, pacing));
     }
 
     @Override
-    public CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
-        return watched(relay.source(), 1, () -> watched(relay.target(), 1, () -> gateway.relay(relay)));
-    }
-
-    @Override
-    public CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
-        return gateway.canRelay(source, target);
+    public CompletionStage<Long> roundTripMicros(NodeAddress node) {
+        return gateway.roundTripMicros(node);
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.clusterarium.model.operation.Distance;
 import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
+import org.clusterarium.model.operation.MigrateTuning;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -45,7 +46,7 @@ final class ImportStep implements Step {
     private final @Nullable NodeId[] owners = new NodeId[HashSlot.COUNT];
 
     private List<NodeId> masters = List.of();
-    private BatchSize size = BatchSize.FIRST;
+    private MigrateTuning tuning = new MigrateTuning(0, Long.MAX_VALUE);
     private Distance distance = Distance.UNKNOWN;
     private int roundKeys = MIN_ROUND_KEYS;
     private int attempts;
@@ -112,6 +113,7 @@ final class ImportStep implements Step {
         for (int i = 0; i < DISTANCE_SAMPLES; i++) {
             askSource(io, CLUSTER_SECTION);
         }
+        tuning = new MigrateTuning(distance.roundTripNanos() / 1_000, Long.MAX_VALUE);
         importAll(io);
         NodeReply source = io.ask(step.source(), StepIo.INFO);
         learnOwners(io);
@@ -255,9 +257,10 @@ final class ImportStep implements Step {
         if (keys.isEmpty()) {
             return unsent;
         }
-        List<Batch> batches = batches(keys);
+        BatchSize size = tuning.size(context.throttle().pace());
+        List<Batch> batches = batches(keys, size);
         long began = System.nanoTime();
-        List<NodeReply> replies = send(io, batches, replace);
+        List<NodeReply> replies = send(io, batches, size, replace);
         long nanos = System.nanoTime() - began;
         for (int i = 0; i < batches.size(); i++) {
             if (i < replies.size() && replies.get(i).isOk()) {
@@ -276,16 +279,16 @@ final class ImportStep implements Step {
     }
 
     /** Sends the batches in groups, between which the source serves its clients. Returns one reply for each batch that was sent. */
-    private List<NodeReply> send(StepIo io, List<Batch> batches, boolean replace) {
+    private List<NodeReply> send(StepIo io, List<Batch> batches, BatchSize size, boolean replace) {
         List<List<NodeCommand>> groups = new ArrayList<>();
-        int keys = 0;
+        List<Integer> keys = new ArrayList<>();
         for (Batch batch : batches) {
-            if (groups.isEmpty() || keys + batch.keys().size() > size.keys()) {
+            if (groups.isEmpty() || keys.getLast() + batch.keys().size() > size.keys()) {
                 groups.add(new ArrayList<>());
-                keys = 0;
+                keys.add(0);
             }
-            groups.getLast().add(command(batch, replace));
-            keys += batch.keys().size();
+            groups.getLast().add(command(batch, size, replace));
+            keys.add(keys.removeLast() + batch.keys().size());
         }
         if (step.database() != 0) {
             // the connection is shared, so each group leaves it in database 0
@@ -295,7 +298,7 @@ final class ImportStep implements Step {
             });
         }
         List<NodeCommand> commands = ClusterGateway.flat(groups);
-        List<NodeReply> all = io.await(context.gateway().sendPaced(step.source(), groups));
+        List<NodeReply> all = sendGroups(io, groups, keys);
         List<NodeReply> replies = new ArrayList<>();
         Optional<NodeReply> failedSelect = Optional.empty();
         for (int i = 0; i < all.size(); i++) {
@@ -309,7 +312,22 @@ final class ImportStep implements Step {
         return replies;
     }
 
-    private NodeCommand command(Batch batch, boolean replace) {
+    /** Returns the replies up to the first group with an error, and those of the groups that were in flight then. */
+    private List<NodeReply> sendGroups(StepIo io, List<List<NodeCommand>> groups, List<Integer> keys) {
+        MigrateSender sender = new MigrateSender(context.gateway(), tuning, context.inbox());
+        List<NodeReply> all = new ArrayList<>();
+        for (int next = 0; next < groups.size() && StepIo.refusal(all).isEmpty(); ) {
+            List<NodeReply> replies =
+                    io.await(sender.send(step.source(), groups.subList(next, groups.size()), tuning.pacing()));
+            for (int seen = 0; seen < replies.size(); seen += groups.get(next++).size()) {
+                tuning.moved(groups.get(next).size() - (step.database() == 0 ? 0 : 2), keys.get(next));
+            }
+            all.addAll(replies);
+        }
+        return all;
+    }
+
+    private NodeCommand command(Batch batch, BatchSize size, boolean replace) {
         List<String> options = Stream.concat(
                         step.copy() ? Stream.of("COPY") : Stream.empty(),
                         replace ? Stream.of("REPLACE") : Stream.empty())
@@ -327,7 +345,9 @@ final class ImportStep implements Step {
         }
         // check for existing keys from now on: clients write to the cluster, or some of the keys have arrived
         mayClash = true;
-        size = outcome == Outcome.TIMED_OUT ? size.afterTimeout() : size;
+        if (outcome == Outcome.TIMED_OUT) {
+            tuning.timedOut();
+        }
         retry(io, Reason.of(PlanObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble)));
         if (outcome != Outcome.KEY_EXISTS) {
             learnOwners(io);
@@ -342,7 +362,7 @@ final class ImportStep implements Step {
         return owner;
     }
 
-    private List<Batch> batches(List<byte[]> keys) {
+    private List<Batch> batches(List<byte[]> keys, BatchSize size) {
         Map<Integer, Batch> open = new TreeMap<>();
         List<Batch> batches = new ArrayList<>();
         for (byte[] key : keys) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.KeyWeights;
@@ -19,8 +20,6 @@ import org.clusterarium.app.engine.operation.SlotCommands;
 import org.clusterarium.app.engine.operation.SlotKeys;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.SlotRelay;
-import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OwnerEpochs;
 import org.clusterarium.model.operation.SlotMigration;
 import org.clusterarium.model.operation.SlotMigrationPipeline;
@@ -57,14 +56,20 @@ final class MigrateSlotsStep implements Step {
     /** Maximum keys measured before the first one moves. A big key that is missed costs a few timeouts. */
     private static final long MAX_WEIGHED = 200_000;
 
+    /** To measure a key costs a fifth of moving it. That is too much for a node on which no key can outlast the node timeout. */
+    private static final long MAX_WEIGHED_IF_NO_STALL = 2_000;
+
     private final StepContext context;
     private final SlotMove move;
     private final ServerCapabilities capabilities;
     private final RunnerOptions options;
+    private final IntToLongFunction keysInSlot;
     private final Map<Integer, SlotSituation> situations = new HashMap<>();
     private SlotSet markedAtTarget = SlotSet.EMPTY;
 
-    MigrateSlotsStep(StepContext context, SlotMove move) {
+    /** @param keysInSlot how many keys a slot has at the source; 0 if that is not known */
+    MigrateSlotsStep(StepContext context, SlotMove move, IntToLongFunction keysInSlot) {
+        this.keysInSlot = keysInSlot;
         this.context = context;
         this.move = move;
         capabilities = context.capabilities();
@@ -96,14 +101,15 @@ final class MigrateSlotsStep implements Step {
             // mark first: a client that misses a deleted key must be sent to the target
             new DuplicateKeys(io, source(), target()).deleteAtSource(markHalfMoved(io));
         }
-        int openSlots = openSlots(io);
+
         MoveOptions moveOptions = withBigKeys(io);
         requireEmptyTarget(io, moveOptions);
-        SlotMigrationPipeline pipeline = pipeline(withOwnCopies(io, moveOptions), openSlots);
+        SlotMigrationPipeline pipeline = pipeline(withOwnCopies(io, moveOptions));
         io.drive(new PipelineDriver(io, move, pipeline));
         if (pipeline.hasUnconfirmedKeys()) {
             io.progress().doubt(MoveObstacle.KEYS_UNCONFIRMED, move.target());
         }
+        io.progress().leftOpen = pipeline.leftOpen();
         requireComplete(pipeline);
     }
 
@@ -219,32 +225,29 @@ final class MigrateSlotsStep implements Step {
         return commands;
     }
 
-    /** How many slots may be open at a time. At a slow pace no more are open than can soon be closed. */
-    private int openSlots(StepIo io) {
-        OperationPace pace = context.throttle().pace();
+    /** How many slots may be open at a time.  */
+    private int openSlots() {
         boolean isTight = capabilities.evicts(move.target())
                 && !options.accepted().contains(PlanObstacle.TARGET_EVICTED)
                 && capabilities.targetsThatMayFill(context.plan()).contains(move.target());
         int wanted = isTight ? Math.min(OPEN_AT_TIGHT_TARGET, options.openSlots()) : options.openSlots();
-        return pace.isLimited()
-                ? pace.openSlots(counter(io).at(source(), move.slots()).values(), wanted)
-                : capabilities.openSlots(move, wanted);
+        return capabilities.openSlots(move, wanted, context.now());
     }
 
     /** The move options, with the big keys of these slots. They are measured while the previous step's keys are still moving. */
     private MoveOptions withBigKeys(StepIo io) {
-        // a slot is relayed in one piece, which a slow pace does not permit
-        boolean isFast = context.throttle().maxKeys() >= SlotRelay.MAX_KEYS;
         MoveOptions moveOptions = options.move()
                 .withDatabases(capabilities.databases())
-                .withRelay(
-                        isFast && capabilities.canRelay(move), options.relayed().contains(move.source()));
+                .withRelayCopies(options.relayed().contains(move.source()));
         if (!capabilities.mayHoldBigKeys(move.source())) {
             return moveOptions;
         }
         KeyWeights.Weights weights = new KeyWeights(
                         io.blocking(context.gateway()), moveOptions.databases(), ScanPace.UNLIMITED)
-                .at(source(), move.slots(), MAX_WEIGHED);
+                .at(
+                        source(),
+                        move.slots(),
+                        capabilities.mayStall(move.source()) ? MAX_WEIGHED : MAX_WEIGHED_IF_NO_STALL);
         weights.stalling(capabilities.nodeTimeoutMillis(move.source()))
                 .filter(key -> !options.accepted().contains(PlanObstacle.KEY_STALLS))
                 .ifPresent(key -> {
@@ -289,7 +292,7 @@ final class MigrateSlotsStep implements Step {
                 .toList());
     }
 
-    private SlotMigrationPipeline pipeline(MoveOptions moveOptions, int openSlots) {
+    private SlotMigrationPipeline pipeline(MoveOptions moveOptions) {
         NodeRoutes routes = context.routes();
         SlotMigration.Nodes nodes = new SlotMigration.Nodes(
                 move.source(),
@@ -302,7 +305,7 @@ final class MigrateSlotsStep implements Step {
                 nodes,
                 slot -> situations.getOrDefault(slot, SlotSituation.ELSEWHERE),
                 moveOptions,
-                openSlots);
+                new SlotMigrationPipeline.Window(openSlots(), keysInSlot));
     }
 
     private static void requireComplete(SlotMigrationPipeline ended) {

@@ -59,7 +59,7 @@ final class MoveKeysStep implements Step {
         NodeReply reply = strays.ask(List.of(migrate)).getFirst();
         switch (MigrateCommand.Outcome.of(reply)) {
             case KEY_EXISTS -> replaceSame(io, strays, keys);
-            case REFUSED, RELEASED -> throw new RefusedException(strays.keysStay(Reason.fromReply(reply)));
+            case REFUSED -> throw new RefusedException(strays.keysStay(Reason.fromReply(reply)));
             case TIMED_OUT -> {
                 size = size.afterTimeout();
                 strays.retry(Reason.of(MoveObstacle.MOVE_TOO_SLOW));

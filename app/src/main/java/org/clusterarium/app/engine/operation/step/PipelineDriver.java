@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -20,18 +21,26 @@ import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.operation.SlotMigrationPipeline;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
+import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /** Sends the commands of a {@link SlotMigrationPipeline}, and hands the replies back to it. Belongs to the thread of the runner. */
 final class PipelineDriver implements StepIo.Machine {
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long MAX_PAUSE_MILLIS = 2_000;
     private static final int MAX_DOUBLINGS = 5;
+
+    /** After a stop is requested, keys are sent for this long, so that the open slots are completed if they are not large. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long SOURCE_VIEW_MILLIS = 1_000;
 
     private final StepContext context;
     private final SlotMove move;
@@ -45,6 +54,7 @@ final class PipelineDriver implements StepIo.Machine {
 
     private long keysAtLastCheck;
     private boolean isChecking;
+    private boolean isHalted;
 
     /** Whether the source was checked since the last wave. */
     private boolean isSourceChecked;
@@ -80,7 +90,7 @@ final class PipelineDriver implements StepIo.Machine {
                         .computeIfAbsent(new Envelope(request.node(), request.attempt()), first -> new ArrayList<>())
                         .add(request);
             } else {
-                queue.add(request, move.target(), reply -> handleReply(request, reply));
+                queue.add(request, move.target(), () -> !isHalted, reply -> handleReply(request, reply));
             }
         }
         envelopes.forEach(this::sendWithBackoff);
@@ -124,33 +134,57 @@ final class PipelineDriver implements StepIo.Machine {
                 : Optional.empty();
     }
 
-    /** A successor of the source serves the slots that the source has emptied. If the target took them now, the writes to that successor would be lost. */
+    /**
+     * Checks both ends before the target takes the slots. A successor of the source serves the slots that the source has emptied, and its writes would be lost.
+     * So would the keys that another tool has sent to another target.
+     */
     private boolean awaitsSourceCheck() {
-        if (!isSourceChecked
-                && pipeline.isAboutToAssignSlots()
-                && !context.replicasOf(move.source()).isEmpty()) {
+        if (!isSourceChecked && pipeline.isAboutToAssignSlots()) {
             isSourceChecked = true;
+            // a source that is silent now sends no keys elsewhere, and its slots must not stay open for that
+            CompletableFuture<NodeReply> ofSource =
+                    context.time().within(SOURCE_VIEW_MILLIS, view(move.source()), NodeReply.Unreachable.CLOSED);
             check(
-                    ask(move.target(), ServerQuery.VIEW).exceptionally(unanswered -> NodeReply.Unreachable.CLOSED),
-                    this::finishSourceCheck);
+                    ofSource.thenCompose(source -> view(move.target()).thenApply(target -> List.of(source, target))),
+                    views -> finishSourceCheck(views.get(0), views.get(1)));
         }
         return isChecking;
     }
 
-    private void finishSourceCheck(NodeReply reply) {
+    private CompletableFuture<NodeReply> view(NodeId node) {
+        return ask(node, ServerQuery.VIEW)
+                .exceptionally(unanswered -> NodeReply.Unreachable.CLOSED)
+                .toCompletableFuture();
+    }
+
+    private void finishSourceCheck(NodeReply ofSource, NodeReply ofTarget) {
         // a target that hangs would take the slots when it wakes up, even after its failover
-        missingView = reply.isOk() ? Optional.empty() : Optional.of(reply);
+        missingView = ofTarget.isOk() ? Optional.empty() : Optional.of(ofTarget);
         try {
-            ServerQuery.views(List.of(reply)).forEach(view -> failIfSourceIsLost(view.topology()));
+            for (NodeView view : ServerQuery.views(List.of(ofTarget))) {
+                failIfSourceIsLost(view.topology());
+                requireMarks(view, OpenSlot.Direction.IMPORTING, move.source());
+            }
+            ServerQuery.views(List.of(ofSource))
+                    .forEach(view -> requireMarks(view, OpenSlot.Direction.MIGRATING, move.target()));
         } catch (MalformedReplyException unreadable) {
             pipeline.failOpenSlots(Reason.of(PlanObstacle.HIDES_ITS_VIEW, move.target(), Reason.of(unreadable)));
         }
     }
 
+    private void requireMarks(NodeView view, OpenSlot.Direction direction, NodeId peer) {
+        SlotSet marked = SlotSet.ofSlots(view.topology().myself().stream()
+                .flatMap(self -> self.openSlots().stream())
+                .filter(open -> open.direction() == direction && open.peer().equals(peer))
+                .map(OpenSlot::slot)
+                .toList());
+        pipeline.fail(pipeline.emptiedSlots().minus(marked), Reason.of(MoveObstacle.MARK_CHANGED, view.observer()));
+    }
+
     private void failIfSourceIsLost(ClusterTopology view) {
         if (context.isReplaced(move.source(), view)) {
             pipeline.failOpenSlots(Reason.of(PlanObstacle.NO_MASTER_ANY_MORE, move.source()));
-        } else if (HangWatch.hasFailed(move.source(), view)) {
+        } else if (!context.replicasOf(move.source()).isEmpty() && HangWatch.hasFailed(move.source(), view)) {
             pipeline.failOpenSlots(Reason.of(PlanObstacle.OWNER_DEAD, move.source()));
         }
     }
@@ -186,7 +220,8 @@ final class PipelineDriver implements StepIo.Machine {
 
     /** An open slot must be completed, so no more are opened until the target has shown that the last keys evicted none. */
     private boolean awaitsEvictionCheck() {
-        if (pipeline.isAboutToOpenSlots() && pipeline.movedKeys() > keysAtLastCheck) {
+        if (pipeline.isAboutToOpenSlots(context.queue(move.source()).size())
+                && pipeline.movedKeys() > keysAtLastCheck) {
             keysAtLastCheck = pipeline.movedKeys();
             check(
                     CompletableFuture.supplyAsync(
@@ -222,6 +257,12 @@ final class PipelineDriver implements StepIo.Machine {
     @Override
     public void stop() {
         pipeline.stop();
+        context.time().after(GRACE_NANOS, () -> context.inbox().execute(this::halt));
+    }
+
+    private void halt() {
+        isHalted = true;
+        pipeline.halt();
     }
 
     private void sendWithBackoff(Envelope envelope, List<Request> requests) {
@@ -263,8 +304,8 @@ final class PipelineDriver implements StepIo.Machine {
         if (request.node().equals(move.target())) {
             context.queue(move.source()).onReply(move.target(), reply);
         }
-        // a relay can also time out at the target
-        if (request.node().equals(move.source()) && !request.isRelay()) {
+
+        if (request.node().equals(move.source())) {
             showSilence(reply);
         }
         pipeline.answered(request, reply);

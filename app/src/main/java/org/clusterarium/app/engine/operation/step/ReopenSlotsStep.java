@@ -20,13 +20,13 @@ public final class ReopenSlotsStep implements Step {
 
     @Override
     public void needs(RequiredRights rights) {
-        new MigrateSlotsStep(context, move).needs(rights);
+        new MigrateSlotsStep(context, move, slot -> 0).needs(rights);
     }
 
     @Override
     public void run(StepIo io) {
         if (hasLostPeer(move.source(), Direction.MIGRATING) || hasLostPeer(move.target(), Direction.IMPORTING)) {
-            new MigrateSlotsStep(context, move).reopen(io);
+            new MigrateSlotsStep(context, move, slot -> 0).reopen(io);
         }
     }
 

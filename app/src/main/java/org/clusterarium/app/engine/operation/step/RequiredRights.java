@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeId;
 
 /**
  * The commands that steps send to each node, as ACL names such as {@code cluster|setslot}.
- * Optional ones are left out: measuring big keys, relaying, SETSLOT at masters that also learn owners by gossip, and the epochs of a new cluster.
+ * Optional ones are left out: measuring big keys, SETSLOT at masters that also learn owners by gossip, and the epochs of a new cluster.
  */
 public final class RequiredRights {
     private final StepContext context;

@@ -25,6 +25,7 @@ import org.clusterarium.app.engine.operation.verify.ServerReader;
 import org.clusterarium.app.engine.operation.verify.TargetWatch;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.MigrateTuning;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
@@ -168,7 +169,14 @@ public final class StepContext {
     }
 
     MigrateQueue queue(NodeId source) {
-        return queues.computeIfAbsent(source, first -> new MigrateQueue(gateway(), routes, throttle, inbox));
+        return queues.computeIfAbsent(
+                source,
+                first -> new MigrateQueue(
+                        gateway(),
+                        routes,
+                        throttle,
+                        new MigrateTuning(capabilities.roundTripMicros(source), capabilities.nodeTimeoutMillis(source)),
+                        inbox));
     }
 
     VerifiedMoveStep.Route route(SlotMove move) {

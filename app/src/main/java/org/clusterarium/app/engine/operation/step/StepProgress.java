@@ -10,6 +10,7 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /** What a running step has done, checked and noted so far. The step writes it, and the runner reads it while the step waits. */
 public final class StepProgress {
@@ -27,6 +28,13 @@ public final class StepProgress {
     private final List<Verification> doubts = new ArrayList<>();
     final List<MoveCheck> checks = new ArrayList<>();
     final List<OperationEvent> notes = new ArrayList<>();
+
+    SlotSet leftOpen = SlotSet.EMPTY;
+
+    /** The slots inside which the step has stopped. */
+    public SlotSet leftOpen() {
+        return leftOpen;
+    }
 
     /** Slots that are with their new owner. */
     public int doneSlots() {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.verify.FormatProbe;
@@ -47,9 +48,11 @@ final class VerifiedMoveStep implements Step {
         reader = new ServerReader(context.gateway(), context.routes(), StepTime.REAL);
     }
 
-    private Step part(SlotSet slots) {
+    private Step part(SlotSet slots, IntToLongFunction keysInSlot) {
         SlotMove part = new SlotMove(move.source(), move.target(), slots);
-        return isAtomic() ? new AtomicSlotMigrationStep(context, part) : new MigrateSlotsStep(context, part);
+        return isAtomic()
+                ? new AtomicSlotMigrationStep(context, part)
+                : new MigrateSlotsStep(context, part, keysInSlot);
     }
 
     private boolean isAtomic() {
@@ -58,7 +61,7 @@ final class VerifiedMoveStep implements Step {
 
     @Override
     public void needs(RequiredRights rights) {
-        part(move.slots()).needs(rights);
+        part(move.slots(), slot -> 0).needs(rights);
         rights.at(move.source(), "info", "cluster|countkeysinslot", "cluster|getkeysinslot", "type", "pttl")
                 .allDatabases(move.source())
                 .at(move.target(), "info", "cluster|countkeysinslot", "type")
@@ -156,7 +159,7 @@ final class VerifiedMoveStep implements Step {
             return begun;
         });
         throwIfFailed(Verification.firstFailure(addResults(evictions(io, check))));
-        Optional<RuntimeException> unfinished = move(io, slots);
+        Optional<RuntimeException> unfinished = move(io, slots, check);
         List<Verification> found = io.inBackground(() -> check.after(unfinished.isEmpty()));
         io.progress().checks.add(check);
         List<Verification> evicted = addResults(evictions(io, check));
@@ -197,12 +200,12 @@ final class VerifiedMoveStep implements Step {
     }
 
     /** Returns the stop or the failure by which the move has ended early. */
-    private Optional<RuntimeException> move(StepIo io, SlotSet slots) {
+    private Optional<RuntimeException> move(StepIo io, SlotSet slots, MoveCheck check) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         context.arrivals(move.target()).add(ended);
         try {
             io.checkStop();
-            part(slots).run(io);
+            part(slots, check::keysIn).run(io);
             return Optional.empty();
         } catch (StepIo.Stopped | IllegalStateException | MalformedReplyException end) {
             return Optional.of(end);

@@ -75,6 +75,13 @@ public final class MoveCheck {
         return !counts.isEmpty() || preparationFailure.isPresent();
     }
 
+    /** How many keys the source had in a slot; 0 if it did not report that. */
+    public long keysIn(int slot) {
+        return IntStream.range(0, databases)
+                .mapToLong(database -> counts.getOrDefault(new SlotPlace(slot, database), 0L))
+                .sum();
+    }
+
     /** The first slots that together hold a few keys. They move first, so that a faulty move loses little. All slots if the source reports no counts. */
     public SlotSet firstPart() {
         long keys = 0;

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.clusterarium.app.engine.operation.NodeRoutes;
 import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.operation.SlotKeys;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -33,8 +34,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param time the clock for waiting. In a simulation, no reply comes unless the waiting thread lets time pass
  */
 public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime time) {
-    /** Commands per pipelined batch; below the capacity of the gateway's queue. */
-    private static final int PIPELINE = 500;
+
     /** This program itself closes the connections to a new Sentinel up to twice, while it finds the login. */
     private static final int RETRIES = 2;
 
@@ -57,8 +57,8 @@ public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime t
     /** The replies in the order of the commands, also errors. */
     List<NodeReply> send(NodeAddress server, int database, List<NodeCommand> commands) {
         List<NodeReply> replies = new ArrayList<>();
-        for (int from = 0; from < commands.size(); from += PIPELINE) {
-            List<NodeCommand> part = commands.subList(from, Math.min(commands.size(), from + PIPELINE));
+        for (int from = 0; from < commands.size(); from += SlotKeys.PIPELINE) {
+            List<NodeCommand> part = commands.subList(from, Math.min(commands.size(), from + SlotKeys.PIPELINE));
             replies.addAll(await(gateway.sendAll(server, database, part).toCompletableFuture())
                     .orElseGet(() -> Collections.nCopies(part.size(), NodeReply.Unreachable.CLOSED)));
         }

@@ -88,6 +88,23 @@ class SlotHandoverTest {
         }
     }
 
+    /** Where connections cannot be listed, the marks are all that shows another tool. */
+    @Test
+    void aSlotThatAnotherToolSendsElsewhereIsNotHandedOver() throws IOException {
+        OperationState end = move((line, send) -> {
+            NodeReply reply = send.get();
+            if (line.contains(" MIGRATE ")) {
+                cluster.send(2, "CLUSTER", "SETSLOT", "0", "IMPORTING", id(0).value());
+                cluster.send(0, "CLUSTER", "SETSLOT", "0", "MIGRATING", id(2).value());
+            }
+            return reply;
+        });
+
+        assertThat(end.reason(0).orElseThrow().all()).extracting(Reason::what).contains(MoveObstacle.MARK_CHANGED);
+        assertThat(view().slotsOf(id(0)).contains(0)).isTrue();
+        assertThat(cluster.send(1, "CLUSTER", "COUNTKEYSINSLOT", "0")).isEqualTo(new NodeReply.Int(1));
+    }
+
     @Test
     void aWriteToTheSuccessorOfTheSourceSurvives() throws IOException {
         AtomicBoolean isFirst = new AtomicBoolean(true);

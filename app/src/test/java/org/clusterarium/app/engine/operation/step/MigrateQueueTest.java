@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.operation.NodeRoutes;
 import org.clusterarium.app.engine.operation.Throttle;
@@ -15,7 +16,9 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.operation.MigrateCommand;
+import org.clusterarium.model.operation.MigrateTuning;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.parse.ClusterNodesParser;
@@ -35,9 +38,11 @@ class MigrateQueueTest {
 
     private final ScriptedServer server = new ScriptedServer();
     private final List<NodeReply> heard = new ArrayList<>();
+    private boolean isWanted = true;
     private final Throttle throttle = new Throttle();
     private final NodeRoutes routes = new NodeRoutes(ClusterNodesParser.parse(NODES), List.of(), SecretSupplier.NONE);
-    private final MigrateQueue queue = new MigrateQueue(server, routes, throttle, Runnable::run);
+    private final MigrateQueue queue =
+            new MigrateQueue(server, routes, throttle, new MigrateTuning(0, 15_000), Runnable::run);
 
     @Test
     void aBatchWaitsBehindTheOneAtTheSourceAndLeavesWithoutTheRunner() {
@@ -112,6 +117,19 @@ class MigrateQueueTest {
         assertThat(server.sent).hasSize(2);
     }
 
+    @Test
+    void keysThatAreNoLongerWantedOrTooManyForThePaceComeBackUnsent() {
+        add(2, 0, 10);
+        isWanted = false;
+        queue.send();
+        isWanted = true;
+        add(1, 0, 10);
+        throttle.pace(new OperationPace(1), System.nanoTime());
+        queue.send();
+        assertThat(server.sent).isEmpty();
+        assertThat(heard).hasSize(3).containsOnly(MigrateCommand.POSTPONED);
+    }
+
     private void add(int migrations, int database, int keys) {
         for (int slot = 0; slot < migrations; slot++) {
             List<byte[]> names = IntStream.range(0, keys)
@@ -122,7 +140,11 @@ class MigrateQueueTest {
             List<NodeCommand> commands = database == 0
                     ? List.of(migrate)
                     : List.of(NodeCommand.of("SELECT", "" + database), migrate, NodeCommand.of("SELECT", "0"));
-            queue.add(new Request(slot, SOURCE, commands, commands.indexOf(migrate), names, 0), TARGET, heard::add);
+            queue.add(
+                    new Request(slot, SOURCE, commands, commands.indexOf(migrate), names, 0),
+                    TARGET,
+                    () -> isWanted,
+                    heard::add);
         }
     }
 
@@ -146,6 +168,17 @@ class MigrateQueueTest {
             sent.add(commands);
             open.add(new CompletableFuture<>());
             return open.get(open.size() - 1);
+        }
+
+        /** Answers the question about the server's time itself, so that the tests see only the keys. */
+        @Override
+        public CompletionStage<List<NodeReply>> sendPaced(
+                NodeAddress node, List<List<NodeCommand>> groups, Pacing pacing) {
+            List<NodeCommand> commands = ClusterGateway.flat(groups);
+            assertThat(commands.getFirst()).isSameAs(MigrateTuning.QUESTION);
+            return sendAll(node, commands.subList(1, commands.size()))
+                    .thenApply(replies -> Stream.concat(Stream.of(NodeReply.Text.of("")), replies.stream())
+                            .toList());
         }
 
         /** All further replies of the batch are OK. */

@@ -1,0 +1,81 @@
+package org.clusterarium.model.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.clusterarium.model.Seeds;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Pacing;
+import org.clusterarium.model.operation.MigrateCommand.BatchSize;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MigrateTuningTest {
+    private static final long NODE_TIMEOUT_MILLIS = 15_000;
+
+    private long calls;
+    private long micros;
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 500, 20_000})
+    void theRoundTripDoesNotShrinkABatch(long roundTripMicros) {
+        BatchSize size = settle(new MigrateTuning(roundTripMicros, NODE_TIMEOUT_MILLIS), 10);
+        assertThat(size.keys()).isEqualTo(100);
+        assertThat(size.limits().listedKeys()).isEqualTo(20_000);
+    }
+
+    @Test
+    void slowKeysGetSmallBatchesAndShortLists() {
+        BatchSize size = settle(new MigrateTuning(20_000, NODE_TIMEOUT_MILLIS), 5_000);
+        assertThat(size.keys()).isEqualTo(4);
+        assertThat(size.limits().listedKeys()).isEqualTo(40);
+    }
+
+    @Test
+    void theTimeOfOtherCommandsIsIgnored() {
+        MigrateTuning tuning = new MigrateTuning(0, NODE_TIMEOUT_MILLIS);
+        settle(tuning, 10);
+        tuning.moved(1, 100);
+        tuning.measured(NodeReply.Text.of("cmdstat_migrate:calls=" + (calls + 2) + ",usec=" + (micros + 9_000_000)));
+        assertThat(tuning.size(OperationPace.FULL).keys()).isEqualTo(100);
+    }
+
+    @Test
+    void theSourceIsKeptBusyAtAnyDistanceOfADesktop() {
+        for (long roundTrip : new long[] {2_000, 20_000, 150_000}) {
+            MigrateTuning tuning = new MigrateTuning(roundTrip, NODE_TIMEOUT_MILLIS);
+            long commandMicros = 10L * settle(tuning, 10).keys();
+            Pacing pacing = tuning.pacing();
+            assertThat((double) commandMicros / pacing.gapMicros()).isBetween(0.5, 0.9);
+        }
+    }
+
+    /** Each command in flight waits for its whole timeout, one after the other. */
+    @Test
+    void aTargetThatHangsCannotGetItsSourceSuspected() {
+        Seeds.each(300, random -> {
+            long nodeTimeout = random.nextLong(1_000, 60_000);
+            MigrateTuning tuning = new MigrateTuning(random.nextLong(300_000), nodeTimeout);
+            settle(tuning, random.nextInt(1, 500));
+            for (int timeouts = random.nextInt(4); timeouts > 0; timeouts--) {
+                tuning.timedOut();
+            }
+            int timeout = tuning.size(OperationPace.FULL).timeoutMillis();
+            int inFlight = tuning.pacing().inFlight(timeout);
+            assertThat(timeout).isGreaterThanOrEqualTo(200);
+            assertThat((long) inFlight * timeout).isLessThanOrEqualTo(Math.max(timeout, nodeTimeout / 3));
+        });
+    }
+
+    private BatchSize settle(MigrateTuning tuning, long microsPerKey) {
+        for (int round = 0; round < 10; round++) {
+            int keys = tuning.size(OperationPace.FULL).keys();
+            tuning.moved(1, keys);
+            calls++;
+            micros += keys * microsPerKey;
+            tuning.measured(NodeReply.Text.of(
+                    "# Commandstats\r\ncmdstat_migrate:calls=" + calls + ",usec=" + micros + ",usec_per_call=1.00"));
+        }
+        return tuning.size(OperationPace.FULL);
+    }
+}
