@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -25,7 +27,7 @@ final class DisturbedCluster implements AutoCloseable {
     /** {@code -Ddisturb.light=true}: smaller moves and fewer starts of the program, for thousands of rounds on a small machine. */
     static final boolean IS_LIGHT = Boolean.getBoolean("disturb.light");
 
-    private static final int KEYS = 1_000;
+    private static final int MAX_ROUND_TRIP_MILLIS = 20;
     private static final int ATTEMPTS = 8;
     private static final int TIMEOUT_SECONDS = 40;
     private static final long SHORTEST_SPAN_NANOS = 20_000_000;
@@ -43,7 +45,11 @@ final class DisturbedCluster implements AutoCloseable {
     private final long seed;
     private final int databases;
     private final CliCluster servers;
-    private final RememberingWriter writer;
+    private final MirroredWriter writer;
+    private final FarServers far;
+    private final WarmProgram second;
+    private final boolean hasAtomicMoves;
+    private final boolean hasBrokenMsetex;
     private final WarmProgram program;
     private final Story story;
     private final Optional<Upgrade> upgrade;
@@ -54,6 +60,10 @@ final class DisturbedCluster implements AutoCloseable {
     private long spanNanos;
 
     private int met;
+    /** Whether the servers may have lost writes by a defect of their own, so that no further round can be judged. */
+    private boolean isSpoiled;
+    /** The options with which the program reaches its servers in this round. */
+    private List<String> way = List.of();
 
     /**
      * Three masters, a replica of each, and a node that is in no cluster.
@@ -85,7 +95,58 @@ final class DisturbedCluster implements AutoCloseable {
                 new Program(folder), question -> upgrade.orElseThrow().answer(question, servers.nodes()));
         this.spanNanos = upgrade.isPresent() ? 10_000_000_000L : 300_000_000;
         program.archive(Program.reshard(servers.node(0), servers.node(1), 100));
-        this.writer = new RememberingWriter(servers.ports(), "", KEYS, seed, databases, KeyType.of(kind)).start();
+        this.second = new WarmProgram(new Program(Files.createDirectories(folder.resolve("second"))));
+        this.far = new FarServers(servers.nodes());
+        this.hasAtomicMoves = databases == 1
+                && List.of(Kind.VALKEY_9, Kind.REDIS_8_6, Kind.REDIS_8_8).contains(kind);
+        this.writer = new MirroredWriter(kind, servers.ports(), databases, seed, folder);
+        this.hasBrokenMsetex = writer.hasBrokenMsetex();
+    }
+
+    /** Starts the client. */
+    void start() throws IOException {
+        allowWrites(hasBrokenMsetex, false);
+        writer.start();
+    }
+
+    private void allowWrites(boolean withoutMsetex, boolean withoutScripts) {
+        writer.allow(template ->
+                !(withoutMsetex && template.contains("MSETEX")) && !(withoutScripts && template.contains("EVAL")));
+    }
+
+    private void resetCounters() {
+        servers.nodes().forEach(node -> node.ask("CONFIG", "RESETSTAT"));
+    }
+
+    /** Draws an operation, its method and its distance. The client avoids what the atomic migration is known to lose. */
+    private List<String> draw(Disturbance disturbance, Membership now, Random random) throws IOException {
+        DrawnOperation drawn = new DrawnOperation(now, random, folder.resolve("backup"));
+        List<String> words = new ArrayList<>(List.of(
+                upgrade.isPresent()
+                        ? upgrade.get().words(owner())
+                        : disturbance.needsMove() ? drawn.wordsOfMove() : drawn.words()));
+        boolean isAtomic = random.nextInt(4) == 0
+                && hasAtomicMoves
+                && !disturbance.needsMove()
+                && List.of("reshard", "rebalance").contains(words.get(1));
+        allowWrites(hasBrokenMsetex || isAtomic, isAtomic);
+        if (isAtomic) {
+            resetCounters();
+            words.add("--atomic");
+        }
+        Duration roundTrip = Duration.ofMillis(1 + random.nextInt(MAX_ROUND_TRIP_MILLIS));
+        way = random.nextInt(5) == 0 ? far.options(roundTrip) : List.of();
+        DrawnOperation.option(words, "--from")
+                .flatMap(source -> now.owners().stream()
+                        .filter(owner -> owner.address().hostAndPort().equals(source))
+                        .findFirst())
+                .ifPresent(
+                        source -> writer.focusOn(source.slots().stream().min().orElseThrow()));
+        return words;
+    }
+
+    private String[] onItsWay(List<String> words) {
+        return Stream.concat(words.stream(), way.stream()).toArray(String[]::new);
     }
 
     /** One operation with its disturbance, a way out, and all that must be true afterwards. */
@@ -93,26 +154,42 @@ final class DisturbedCluster implements AutoCloseable {
         Random random = new Random(seed + number * 7_919L);
         Membership now = Membership.of(servers.nodes());
         now.renewSpares();
-        String[] words = upgrade.isPresent()
-                ? upgrade.get().words(owner())
-                : new DrawnOperation(now, random, folder.resolve("backup")).words();
-        Disturbance disturbance = Disturbance.drawn(random);
-        long moment = (long) (random.nextDouble() * spanNanos);
-        story.begin(number, words);
-        Outcome outcome =
-                disturbed(program.start(disturbance.befallsProgram(), words), disturbance, moment, now, random);
+        Disturbance disturbance = Disturbance.drawn(random, upgrade.isPresent());
+        List<String> words = draw(disturbance, now, random);
+        story.begin(number, onItsWay(words));
+        disturbance.prepare(now, words);
+        WarmProgram.Run run = program.start(disturbance.befallsProgram(), onItsWay(words));
+        Outcome outcome = disturbed(new Disturbance.Scene(run, words, now, second, writer), disturbance, random);
+        disturbance.cleanUp(now);
         story.add("it ended", outcome);
         if (disturbance == Disturbance.NONE) {
             assertThat(outcome.code()).as("nothing disturbed it").isZero();
         }
-        boolean isLeft = bringToAnEnd(random);
+        isSpoiled = disturbance == Disturbance.MSETEX_BEGINS
+                && hasBrokenMsetex
+                && !outcome.output().contains("[OK]");
+        if (disturbance == Disturbance.MSETEX_BEGINS && hasBrokenMsetex) {
+            // the program refuses to move slots as long as the servers count that command
+            allowWrites(true, false);
+            resetCounters();
+        }
+        boolean isLeft = bringToAnEnd(program, random);
+        if (disturbance == Disturbance.SECOND_PROGRAM) {
+            isLeft |= bringToAnEnd(second, random);
+        }
         if (upgrade.isPresent()) {
             finish(upgrade.get(), random);
         }
         makeWell();
         story.add("it is well");
         Membership then = Membership.of(servers.nodes());
-        new Wholeness(then.members(), "", databases).of(writer);
+        Wholeness wholeness = new Wholeness(then.members(), "", databases);
+        if (isSpoiled) {
+            wholeness.allAgree();
+            writer.verifyAllBut(WriteFamily.STRING);
+        } else {
+            wholeness.of(writer);
+        }
         if (!isLeft) {
             then.requireSparesAlone();
         }
@@ -124,45 +201,49 @@ final class DisturbedCluster implements AutoCloseable {
         return Membership.of(servers.nodes()).owners().getFirst().address().hostAndPort();
     }
 
-    private Outcome disturbed(WarmProgram.Run run, Disturbance disturbance, long moment, Membership now, Random random)
-            throws IOException {
+    private Outcome disturbed(Disturbance.Scene scene, Disturbance disturbance, Random random) throws IOException {
+        WarmProgram.Run run = scene.run();
+        // two programs are most dangerous when both plan before either has changed anything
+        boolean isAtOnce = disturbance == Disturbance.SECOND_PROGRAM && random.nextBoolean();
+        long moment = (long) (random.nextDouble() * (isAtOnce ? SHORTEST_SPAN_NANOS : spanNanos));
         if (disturbance == Disturbance.NONE) {
             return run.end();
         }
-        if (random.nextInt(8) > 0) {
+        if (random.nextInt(8) > 0 && !isAtOnce) {
             Await.quickly("a step begins", TIMEOUT_SECONDS, () -> run.isOver() || program.hasBegun());
         }
         LockSupport.parkNanos(moment);
         boolean inTime = !run.isOver();
         spanNanos = inTime ? spanNanos + spanNanos / 10 : Math.max(SHORTEST_SPAN_NANOS, spanNanos / 2);
         met += inTime ? 1 : 0;
-        String what = inTime ? disturbance.befall(run, now.members(), random) : "";
+        String what = inTime ? disturbance.befall(scene, random) : "";
         story.add(disturbance + " after " + moment / 1_000_000 + " ms" + (inTime ? "" : ", too late") + " " + what);
         return run.end();
     }
 
     /** By what the program names: resume, roll back or leave, which are killed at times, too. Returns whether it was left as it was. */
-    private boolean bringToAnEnd(Random random) throws IOException {
+    private boolean bringToAnEnd(WarmProgram resuming, Random random) throws IOException {
         boolean isLeft = false;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             String seedNode = owner();
-            Outcome left = program.run("cluster", "resume", seedNode, "--dry-run");
+            Outcome left = resuming.run("cluster", "resume", seedNode, "--dry-run");
             if (left.output().contains("Nothing is left to do")) {
                 return isLeft;
             }
             story.add("what is left", left);
             List<String> ways = List.of("--yes", "--yes", "--roll-back", "--leave");
-            String way = ways.get(attempt < ATTEMPTS / 2 ? random.nextInt(3 + attempt % 2) : attempt % ways.size());
+            String choice = ways.get(attempt < ATTEMPTS / 2 ? random.nextInt(3 + attempt % 2) : attempt % ways.size());
             boolean isKilled = attempt < 2 && random.nextInt(4) == 0;
-            WarmProgram.Run run = program.start(isKilled, "cluster", "resume", seedNode, way);
+            WarmProgram.Run run = resuming.start(isKilled, onItsWay(List.of("cluster", "resume", seedNode, choice)));
             if (isKilled) {
                 LockSupport.parkNanos((long) (random.nextDouble() * spanNanos));
                 run.kill();
             }
             // FORGET cannot be taken back. A roll-back in the middle of it leaves the node as it is, and says so
-            boolean isHalfForgotten = way.equals("--roll-back") && left.output().contains("send it CLUSTER RESET");
-            isLeft |= way.equals("--leave") || isHalfForgotten;
-            story.add("resume " + way, run.end());
+            boolean isHalfForgotten =
+                    choice.equals("--roll-back") && left.output().contains("send it CLUSTER RESET");
+            isLeft |= choice.equals("--leave") || isHalfForgotten;
+            story.add("resume " + choice, run.end());
         }
         throw new AssertionError("no way out of the journal");
     }
@@ -172,7 +253,7 @@ final class DisturbedCluster implements AutoCloseable {
         for (int attempt = 0; !rest.isDone(Membership.of(servers.nodes()).members()); attempt++) {
             assertThat(attempt).as("attempts to finish the upgrade").isLessThan(ATTEMPTS);
             story.add("the upgrade again", program.run(rest.words(owner())));
-            bringToAnEnd(random);
+            bringToAnEnd(program, random);
         }
     }
 
@@ -211,6 +292,10 @@ final class DisturbedCluster implements AutoCloseable {
         return met;
     }
 
+    boolean isSpoiled() {
+        return isSpoiled;
+    }
+
     long writes() {
         return writer.writes();
     }
@@ -219,6 +304,8 @@ final class DisturbedCluster implements AutoCloseable {
     public void close() {
         writer.close();
         program.close();
+        second.close();
+        far.close();
         servers.close();
     }
 }

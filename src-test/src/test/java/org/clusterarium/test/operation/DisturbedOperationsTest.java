@@ -23,8 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Operations of all kinds, with the program, a server or connections killed, hung or cut at a random moment, then resumed, rolled back or left: no
- * acknowledged write is lost, every slot has one owner, and the next operation works. A few with the same draws run always, on one server of each
+ * Operations of all kinds, near or far, meet a {@link Disturbance} at a random moment, and are then resumed, rolled back or left. Every slot has one owner
+ * afterwards, the next operation works, and every key has the value that its acknowledged writes give it. Only MSETEX on Valkey 9.1.0 to 9.1.4 may lose
+ * writes, and only if the operation does not end with {@code [OK]}.
+ *
+ * <p>A few with the same draws run always, on one server of each
  * kind; {@code -Ddisturb.count=} asks for more, {@code -Ddisturb.seed=} for certain draws, {@code -Ddisturb.on=} for some of the {@link Setting}s,
  * {@code -Ddisturb.first=} for later rounds; {@code -Ddisturb.tell=true} prints each. What failed is told in {@code target/disturbed}, with the folders
  * of the servers.
@@ -32,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DisturbedOperationsTest {
     private static final int MAX_FAILURES = 20;
-    private static final int DEFAULT_COUNT = 32;
+    private static final int DEFAULT_COUNT = 28;
     private static final long DEFAULT_SEED = 883_992;
 
     @TempDir
@@ -111,8 +114,9 @@ class DisturbedOperationsTest {
             try (DisturbedCluster cluster = new DisturbedCluster(
                     setting.kinds, setting.databases, setting.upgrade, place, seed + setting.ordinal(), story)) {
                 try {
+                    cluster.start();
                     int last = setting.upgrade.isPresent() ? round + 1 : end;
-                    while (round < last) {
+                    while (round < last && !cluster.isSpoiled()) {
                         cluster.round(round++);
                         if (Boolean.getBoolean("disturb.tell")) {
                             System.out.println(story.last());

@@ -3,7 +3,9 @@ package org.clusterarium.test.operation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.clusterarium.model.topology.ClusterNode;
 
 /**
@@ -30,10 +32,29 @@ record DrawnOperation(Membership now, Random random, Path backup) {
         } else if (draw == 13) {
             words.addAll(List.of("backup", seed(), backup.toString()));
         } else {
-            words.addAll(reshard());
+            words.addAll(reshard(oneOf(now.owners())));
         }
         words.add("--yes");
         return words.toArray(String[]::new);
+    }
+
+    /** A move to a master that has a replica, if there is such a master. */
+    String[] wordsOfMove() {
+        List<ClusterNode> replicated = now.owners().stream()
+                .filter(owner -> !now.replicasOf(owner.address().hostAndPort()).isEmpty())
+                .toList();
+        if (now.owners().size() < MASTERS) {
+            return words();
+        }
+        List<String> move = reshard(oneOf(replicated.isEmpty() ? now.owners() : replicated));
+        return Stream.of(List.of("cluster"), move, List.of("--yes"))
+                .flatMap(List::stream)
+                .toArray(String[]::new);
+    }
+
+    /** The value of an option among the words of a command; empty without the option. */
+    static Optional<String> option(List<String> words, String name) {
+        return words.contains(name) ? Optional.of(words.get(words.indexOf(name) + 1)) : Optional.empty();
     }
 
     /** A new master if some are missing. */
@@ -50,10 +71,9 @@ record DrawnOperation(Membership now, Random random, Path backup) {
         return List.of("remove-node", seed(), address(oneOf(candidates)));
     }
 
-    private List<String> reshard() {
-        ClusterNode source = oneOf(now.owners());
-        ClusterNode target =
-                oneOf(now.owners().stream().filter(node -> !node.equals(source)).toList());
+    private List<String> reshard(ClusterNode target) {
+        ClusterNode source =
+                oneOf(now.owners().stream().filter(node -> !node.equals(target)).toList());
         int all = source.slots().size();
         int slots = random.nextInt(DisturbedCluster.IS_LIGHT ? 50 : 10) == 0
                 ? all

@@ -55,6 +55,14 @@ record Membership(ClusterTopology view, List<CliNode> members, List<CliNode> spa
         return view.nodes().stream().filter(node -> !node.isMaster()).toList();
     }
 
+    /** The replicas of the master at this address. */
+    List<CliNode> replicasOf(String master) {
+        String port = master.substring(master.lastIndexOf(':') + 1);
+        return members.stream()
+                .filter(node -> node.field("master_port", "INFO", "replication").equals(port))
+                .toList();
+    }
+
     /** Those that are in no cluster know only themselves. */
     void requireSparesAlone() throws IOException {
         for (CliNode spare : spares) {

@@ -7,29 +7,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import org.clusterarium.test.server.ClusterClient;
 import org.clusterarium.test.server.RespClient.ErrorReply;
 
 /**
- * Sets, deletes and adds elements without end, from a thread of its own, and knows what each key must hold: what was acknowledged last, or, where a
+ * Sets, deletes and extends strings without end, from a thread of its own, and knows what each key must hold: what was acknowledged last, or, where a
  * connection broke before the acknowledgement, that or the value after it. A server that is full, or wants a password, changes nothing.
  */
 final class RememberingWriter implements AutoCloseable {
-    /** {@code -Ddisturb.pause=} in milliseconds: many long runs on one machine leave more processor time to the operations so. */
-    private static final long PAUSE_NANOS = Long.getLong("disturb.pause", 1) * 1_000_000;
-
+    private static final long PAUSE_NANOS = 1_000_000;
     private static final String ABSENT = "";
 
     private final List<Integer> ports;
     private final String password;
-    private final int databases;
-    private final List<KeyType> types;
     private final List<String> names = new ArrayList<>();
     /** What each key may hold; the empty text stands for no key. */
     private final Map<String, List<String>> known = new TreeMap<>();
@@ -43,15 +40,8 @@ final class RememberingWriter implements AutoCloseable {
     private volatile Throwable failure;
 
     RememberingWriter(List<Integer> ports, String password, int keys, long seed) {
-        this(ports, password, keys, seed, 1, List.of(KeyType.STRING));
-    }
-
-    /** The keys are shared out among the databases and the types. */
-    RememberingWriter(List<Integer> ports, String password, int keys, long seed, int databases, List<KeyType> types) {
-        this.types = types;
         this.ports = ports;
         this.password = password;
-        this.databases = databases;
         this.random = new Random(seed);
         for (int i = 0; i < keys; i++) {
             names.add("key:" + i);
@@ -60,12 +50,13 @@ final class RememberingWriter implements AutoCloseable {
 
     /** Writes every key once, then goes on in the background. */
     RememberingWriter start() throws IOException {
-        try (Clients client = new Clients()) {
+        try (ClusterClient client = new ClusterClient(ports, password)) {
             for (String name : names) {
                 known.put(name, List.of(element() + "x".repeat(random.nextInt(120))));
             }
-            assertThat(client.callAll(
-                                    name -> type(name).add(name, known.get(name).getFirst()))
+            assertThat(callAll(
+                                    client,
+                                    name -> List.of("SET", name, known.get(name).getFirst()))
                             .values())
                     .doesNotContainNull()
                     .noneMatch(ErrorReply.class::isInstance);
@@ -75,16 +66,12 @@ final class RememberingWriter implements AutoCloseable {
         return this;
     }
 
-    private KeyType type(String name) {
-        return types.get(Integer.parseInt(name.substring(name.indexOf(':') + 1)) % types.size());
-    }
-
     private String element() {
         return String.format(Locale.ROOT, "+%09d", elements++);
     }
 
     private void run() {
-        try (Clients client = new Clients()) {
+        try (ClusterClient client = new ClusterClient(ports, password)) {
             while (!stopped) {
                 turn.lock();
                 try {
@@ -99,7 +86,7 @@ final class RememberingWriter implements AutoCloseable {
         }
     }
 
-    private void write(Clients client, String name) {
+    private void write(ClusterClient client, String name) {
         if (known.get(name).size() > 1) {
             // a server that hangs may still carry out what was sent to it, and after what is sent now
             return;
@@ -107,9 +94,10 @@ final class RememberingWriter implements AutoCloseable {
         int what = random.nextInt(10);
         String value = name + "#" + writes + "x".repeat(random.nextInt(120));
         String element = element();
-        boolean adds = what < 3 || type(name) != KeyType.STRING;
-        List<String> command =
-                what == 0 ? List.of("DEL", name) : adds ? type(name).add(name, element) : List.of("SET", name, value);
+        boolean adds = what < 3;
+        List<String> command = what == 0
+                ? List.of("DEL", name)
+                : adds ? List.of("APPEND", name, element) : List.of("SET", name, value);
         List<String> before = known.get(name);
         List<String> after = what == 0
                 ? List.of(ABSENT)
@@ -131,40 +119,10 @@ final class RememberingWriter implements AutoCloseable {
         }
     }
 
-    /** One client for each database. */
-    private final class Clients implements AutoCloseable {
-        private final List<ClusterClient> all = IntStream.range(0, databases)
-                .mapToObj(database -> new ClusterClient(ports, password, database))
-                .toList();
-
-        Object call(String name, List<String> command) throws IOException {
-            return all.get(database(name)).call(name, command);
-        }
-
-        /** The replies to a command for each key. */
-        Map<String, Object> callAll(Function<String, List<String>> command) throws IOException {
-            Map<String, Object> replies = new TreeMap<>();
-            for (int i = 0; i < databases; i++) {
-                int database = i;
-                Map<String, List<String>> commands = new TreeMap<>();
-                names.stream()
-                        .filter(name -> database(name) == database)
-                        .forEach(name -> commands.put(name, command.apply(name)));
-                replies.putAll(all.get(i).callAll(commands));
-            }
-            return replies;
-        }
-
-        private int database(String name) {
-            return Math.floorMod(name.hashCode(), databases);
-        }
-
-        @Override
-        public void close() throws IOException {
-            for (ClusterClient client : all) {
-                client.close();
-            }
-        }
+    /** The replies to a command for each key. */
+    private Map<String, Object> callAll(ClusterClient client, Function<String, List<String>> command)
+            throws IOException {
+        return client.callAll(names.stream().collect(Collectors.toMap(name -> name, command)));
     }
 
     long writes() {
@@ -174,12 +132,12 @@ final class RememberingWriter implements AutoCloseable {
     /** While nothing is written: every key holds what was acknowledged. Returns how many keys there must be at least and at most. */
     void verify(Verification then) throws IOException {
         turn.lock();
-        try (Clients client = new Clients()) {
+        try (ClusterClient client = new ClusterClient(ports, password)) {
             assertThat(failure).isNull();
             int keys = 0;
-            Map<String, Object> values = client.callAll(name -> type(name).read(name));
+            Map<String, Object> values = callAll(client, name -> List.of("GET", name));
             for (String name : names) {
-                String value = type(name).content(values.get(name));
+                String value = Objects.toString(values.get(name), ABSENT);
                 assertThat(known.get(name)).as(name).contains(value);
                 known.put(name, List.of(value));
                 keys += value.equals(ABSENT) ? 0 : 1;

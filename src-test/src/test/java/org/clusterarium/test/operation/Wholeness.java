@@ -46,6 +46,12 @@ final class Wholeness {
         writer.verify(this::everyKeyIsWithItsOwnerOnly);
     }
 
+    /** The same with values of every type. */
+    void of(MirroredWriter writer) throws IOException {
+        allAgree();
+        writer.verify(this::everyKeyIsWithItsOwnerOnly);
+    }
+
     void allAgree() {
         Await.until("all nodes agree, and nothing is open", TIMEOUT_SECONDS, this::agree, this::evidence);
     }
