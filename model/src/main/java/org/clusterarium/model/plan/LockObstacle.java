@@ -9,7 +9,7 @@ public enum LockObstacle implements ReasonCode {
     LOCK_HOLDER("process {0} of user {1} on {2} ({3}, begun {4} s ago)"),
     LOCK_HELD("Another program is changing this cluster: {0}. Wait until it ends"),
     LOCK_SILENT(
-            "Another program has the lock of this cluster, but has been silent for {1} s: {0}. End it, or run the command with --take-lock"),
+            "Another program has the lock of this cluster, but has been silent for {1} s: {0}. End it, or take the lock with --take-lock, an option of cluster fix and other commands"),
     LOCK_KEPT("The lock could not be taken from {0}. A server refused to close its connection: {1}"),
     LOCK_UNREACHED("No server accepted a connection for the lock of this cluster: {0}"),
     LOCK_TAKEN("another program has taken the lock of this cluster: {0}"),

@@ -6,6 +6,7 @@ import org.clusterarium.app.engine.operation.run.PlanLock;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.plan.LockRival;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import picocli.CommandLine.Option;
 
 /** The {@code --take-lock} option, and the lock of a command. */
@@ -26,6 +27,15 @@ final class LockOption {
         Optional<LockRival> holder = of(session).holder().filter(rival -> !(takesFromSilent && rival.isSilent()));
         if (holder.isPresent()) {
             throw new ClusterLock.HeldException(holder.get());
+        }
+    }
+
+    /** Frees the lock of a silent holder although there is nothing to change. The window and {@code migrate} have no option for that. */
+    void takeAndRelease(Session session, PlanKind kind) {
+        if (takesFromSilent) {
+            session.gateway()
+                    .lock(session.addresses(), ClusterLock.claimFor(kind), true)
+                    .close();
         }
     }
 

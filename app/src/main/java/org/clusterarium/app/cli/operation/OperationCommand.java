@@ -260,6 +260,9 @@ public abstract class OperationCommand extends ServerCommand {
         if (planFile.isPresent()) {
             PlanStore.save(planned.plan(), planFile.get());
         }
+        if (!dryRun && planned.plan().isEmpty() && planned.plan().kind() == PlanKind.FIX) {
+            lockOption.takeAndRelease(session, PlanKind.FIX);
+        }
         if (dryRun || planned.plan().isEmpty()) {
             PlanReport.print(console, planned);
             return planned.plan().isEmpty() || mayBegin(session, planned) ? 0 : 1;

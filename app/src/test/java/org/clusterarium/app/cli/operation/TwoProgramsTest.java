@@ -2,9 +2,12 @@ package org.clusterarium.app.cli.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -148,7 +151,26 @@ class TwoProgramsTest {
         }
     }
 
-    /** Stores those of some keys whose slot is below this one, each with its name as the value. */
+    @Test
+    void fixFreesTheLockOfASilentProgramOnlyOnRequest() throws IOException {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                Socket silent = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        cluster.server(1).address().port())) {
+            String name = new LockClaim("reshard", "ann", "desk", 4711, "0").name(true);
+            silent.getOutputStream().write(("CLIENT SETNAME " + name + "\r\n").getBytes(StandardCharsets.US_ASCII));
+            Await.until(
+                    "it is silent",
+                    60,
+                    () -> execute("other", "fix", seed(cluster), "--yes").said().contains("has been silent"));
+
+            Result fix = execute("other", "fix", seed(cluster), "--yes", "--take-lock");
+            assertThat(fix.exit()).as(fix.said()).isZero();
+            assertThat(cluster.server(1).ask("CLIENT", "LIST")).doesNotContain(name);
+        }
+    }
+
+    /** Stores keys in the slots below this one, each with its name as the value. */
     private static List<String> fill(TestDeployment cluster, int slots) {
         List<String> keys = IntStream.iterate(0, i -> i + 1)
                 .mapToObj(i -> "key" + i)
