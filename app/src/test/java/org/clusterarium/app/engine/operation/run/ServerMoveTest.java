@@ -78,7 +78,7 @@ class ServerMoveTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPauseCancelsTheTaskWhereItWasBegunAndGoingOnBeginsAnother(Kind kind) {
+    void aPauseCancelsTheTaskWhereItWasBegunAndGoingOnBeginsAnother(Kind kind) throws IOException {
         try (MigratingCluster cluster = new MigratingCluster(kind, 3);
                 RemoteSession session = open(cluster)) {
             Operations operations = operations(session);
@@ -87,6 +87,8 @@ class ServerMoveTest {
             Await.until("keys travel", () -> cluster.sends(1));
             operations.pause();
             awaitPhase(operations, OperationPhase.PAUSED);
+            Path journal = OperationJournals.in(folder.resolve("operations")).getFirst();
+            assertThat(JournalFile.read(journal).state().method()).isEqualTo(MoveMethod.ATOMIC);
             assertThat(cluster.sends(0)).isFalse();
             assertThat(cluster.slots(1)).isEqualTo(SHARE);
             int asked = kind == Kind.REDIS ? 1 : 0;
