@@ -23,15 +23,11 @@ final class RatesDuringMoves {
             "dbsize",
             "del",
             "dump",
-            "eval",
-            "exec",
             "exists",
             "hello",
             "info",
             "memory",
-            "mget",
             "migrate",
-            "multi",
             "ping",
             "pttl",
             "replconf",
@@ -39,9 +35,7 @@ final class RatesDuringMoves {
             "restore-asking",
             "scan",
             "select",
-            "type",
-            "unwatch",
-            "watch");
+            "type");
 
     private record Count(long timeMicros, long calls) {}
 
