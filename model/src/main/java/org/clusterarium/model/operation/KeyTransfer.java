@@ -37,10 +37,11 @@ final class KeyTransfer {
 
     /** Cuts the keys into those of each MIGRATE. */
     List<List<byte[]>> batches(BatchSize size, BigKeys bigKeys) {
-        List<List<byte[]>> batches = new ArrayList<>();
+        BatchSize batchSize = size.forList(keys.size());
+List<List<byte[]>> batches = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += batches.getLast().size()) {
             List<byte[]> left = keys.subList(from, keys.size());
-            List<byte[]> batch = left.subList(0, bigKeys.together(left, size.share(left.size())));
+            List<byte[]> batch = left.subList(0, bigKeys.together(left, batchSize.share(left.size())));
             batches.add(unconfirmed.hasAny(database, batch) ? batch.subList(0, 1) : batch);
         }
         return batches;

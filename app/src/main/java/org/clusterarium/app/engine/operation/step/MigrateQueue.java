@@ -44,7 +44,7 @@ final class MigrateQueue {
     private static final int ROUND_TRIPS_IN_BATCH = 8;
 
     /** A waiting MIGRATE is cut again if it has this many times the keys that the source should get now. */
-    private static final int OVERSIZE = 3;
+    private static final int OVERSIZE = 2;
 
     private final MigrateSender sender;
     private final NodeRoutes routes;
@@ -103,7 +103,8 @@ final class MigrateQueue {
     /** Sends what may be sent now. */
     void send() {
         withholdFromUnresponsive();
-        int maxKeys = size().keys() * OVERSIZE;
+        BatchSize size = size();
+int maxKeys = size.forList(size.limits().listedKeys()).keys() * OVERSIZE;
         returnUnsent(
                 one -> !one.isWanted().getAsBoolean() || one.request().keys().size() > maxKeys,
                 MigrateCommand.POSTPONED);
