@@ -38,7 +38,7 @@ final class KeyTransfer {
     /** Cuts the keys into those of each MIGRATE. */
     List<List<byte[]>> batches(BatchSize size, BigKeys bigKeys) {
         BatchSize batchSize = size.forList(keys.size());
-List<List<byte[]>> batches = new ArrayList<>();
+        List<List<byte[]>> batches = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += batches.getLast().size()) {
             List<byte[]> left = keys.subList(from, keys.size());
             List<byte[]> batch = left.subList(0, bigKeys.together(left, batchSize.share(left.size())));

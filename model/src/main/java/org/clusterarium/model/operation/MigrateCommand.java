@@ -150,8 +150,8 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
     public record BatchSize(BatchLimits limits, int keys, int timeoutMillis) {
         private static final int SHRINKAGE = 4;
         private static final int GROWTH = 2;
-private static final int BATCHES_OF_LARGE_SLOT = 20;
-private static final int LARGE_SLOT_FACTOR = 4;
+        private static final int BATCHES_OF_LARGE_SLOT = 20;
+        private static final int LARGE_SLOT_FACTOR = 4;
 
         public static final BatchSize FIRST = of(BatchLimits.DEFAULT);
 
@@ -182,7 +182,8 @@ private static final int LARGE_SLOT_FACTOR = 4;
 
         /** Returns the size for a list of so many keys. A large slot gets larger batches: its clients are redirected as long as it is open. */
         public BatchSize forList(int listed) {
-            return new BatchSize(limits, Math.clamp(listed / BATCHES_OF_LARGE_SLOT, keys, keys * LARGE_SLOT_FACTOR), timeoutMillis);
+            return new BatchSize(
+                    limits, Math.clamp(listed / BATCHES_OF_LARGE_SLOT, keys, keys * LARGE_SLOT_FACTOR), timeoutMillis);
         }
 
         /** Returns how many of the remaining keys to send next. They are split evenly, so that no tiny batch is left over. */

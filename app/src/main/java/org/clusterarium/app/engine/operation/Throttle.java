@@ -16,6 +16,7 @@ public final class Throttle {
     private double keysAhead;
 
     private boolean isSenderWaiting;
+    private long freeKeys;
 
     private long updatedNanos;
     private long lastPartNanos;
@@ -35,14 +36,20 @@ public final class Throttle {
     /** Nanoseconds until the next batch may leave, 0 for now. */
     public long waitNanos(long nowNanos) {
         catchUp(nowNanos);
-        isSenderWaiting = keysAhead > 0;
+        isSenderWaiting = keysAhead > 0 && freeKeys <= 0;
         return isSenderWaiting ? (long) (keysAhead * NANOS_PER_SECOND / pace.keysPerSecond()) : 0;
+    }
+
+    /** Lets so many more keys leave without a wait. */
+    public void exempt(int keys) {
+        freeKeys = keys;
     }
 
     /** Counts keys that have just left. */
     public void sent(int keys, long nowNanos) {
         catchUp(nowNanos);
         keysAhead += keys;
+        freeKeys -= keys;
     }
 
     /** Nanoseconds until more slots may begin to move; not positive if they may now. */

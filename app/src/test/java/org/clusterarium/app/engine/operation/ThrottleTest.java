@@ -12,6 +12,17 @@ class ThrottleTest {
     private static final long SECOND = 1_000_000_000L;
 
     @Test
+    void exemptKeysLeaveAtOnce() {
+        Throttle slow = new Throttle();
+        slow.pace(new OperationPace(1), 0);
+        slow.sent(5, 0);
+        slow.exempt(2);
+        assertThat(slow.waitNanos(0)).isZero();
+        slow.sent(2, 0);
+        assertThat(slow.waitNanos(0)).isPositive();
+    }
+
+    @Test
     void keysLeaveAtThePaceChosenAndAnotherHoldsAtOnce() {
         Throttle throttle = new Throttle();
         throttle.sent(1_000_000, 0);

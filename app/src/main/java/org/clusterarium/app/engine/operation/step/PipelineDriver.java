@@ -40,6 +40,9 @@ final class PipelineDriver implements StepIo.Machine {
     /** After a stop is requested, keys are sent for this long, so that the open slots are completed if they are not large. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** So many keys then ignore the pace. They cost the source a few milliseconds, and a half-moved slot is the greater harm. */
+    private static final int GRACE_KEYS = 1_000;
+
     private static final long SOURCE_VIEW_MILLIS = 1_000;
 
     private final StepContext context;
@@ -257,6 +260,7 @@ final class PipelineDriver implements StepIo.Machine {
     @Override
     public void stop() {
         pipeline.stop();
+        context.throttle().exempt(GRACE_KEYS);
         context.time().after(GRACE_NANOS, () -> context.inbox().execute(this::halt));
     }
 
