@@ -92,7 +92,7 @@ public final class NodeCommands {
 
         @Override
         protected boolean mayRunBeside(Path journal) throws IOException {
-            return OperationJournals.waitsFor(journal, PlanKind.ADD_NODE);
+            return OperationJournals.permits(journal, PlanKind.ADD_NODE);
         }
 
         @Override
@@ -297,6 +297,11 @@ public final class NodeCommands {
                 description =
                         "Promote without a vote if there is no majority, or outside a cluster if the master hangs. Dangerous in a network split.")
         private boolean takeover;
+
+        @Override
+        protected boolean mayRunBeside(Path journal) throws IOException {
+            return OperationJournals.permits(journal, PlanKind.FAILOVER);
+        }
 
         @Override
         protected ConnectionRequest servers() {

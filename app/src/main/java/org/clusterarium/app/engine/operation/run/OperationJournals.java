@@ -20,6 +20,7 @@ import org.clusterarium.app.engine.storage.ProcessLock;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -106,7 +107,7 @@ public final class OperationJournals {
      */
     public void requireNoUnfinished(Predicate<NodeId> isHere, PlanKind next) throws IOException {
         for (Path path : unfinished(isHere)) {
-            if (!replacedJournal.equals(Optional.of(path)) && !waitsFor(path, next)) {
+            if (!replacedJournal.equals(Optional.of(path)) && !permits(path, next)) {
                 String name = String.valueOf(path.getFileName());
                 throw JournalFile.holder(path)
                         .map(holder -> new RefusedException(LockObstacle.OTHER_PROCESS, name, holder))
@@ -115,11 +116,20 @@ public final class OperationJournals {
         }
     }
 
-    /** Whether this journal is of a stopped maintenance and the next plan adds a node. That is allowed, so that a server with a new id can rejoin. */
-    public static boolean waitsFor(Path path, PlanKind next) throws IOException {
-        return next == PlanKind.ADD_NODE
-                && !JournalFile.isInUse(path)
-                && JournalFile.read(path).state().operation().plan().kind() == PlanKind.MAINTENANCE;
+    /**
+     * Whether a plan may start although this journal is unfinished. A failover may while another process changes slots or members, because no lock may block it.
+     * A node may be added during a stopped maintenance, so that a server with a new id can rejoin.
+     */
+    public static boolean permits(Path path, PlanKind next) throws IOException {
+        return switch (next) {
+            case FAILOVER -> JournalFile.isInUse(path) && LockClaim.isNeededFor(planOf(path));
+            case ADD_NODE -> !JournalFile.isInUse(path) && planOf(path).kind() == PlanKind.MAINTENANCE;
+            default -> false;
+        };
+    }
+
+    private static Plan planOf(Path journal) throws IOException {
+        return JournalFile.read(journal).state().operation().plan();
     }
 
     /** Journals of this cluster whose operation is neither done nor cancelled, newest first. Archives those that have ended or never started a step. */

@@ -1,10 +1,12 @@
 package org.clusterarium.app.engine.operation.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.app.engine.operation.run.TestOperations.awaitPhase;
 import static org.clusterarium.app.engine.operation.run.TestOperations.done;
 import static org.clusterarium.app.engine.operation.run.TestOperations.now;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,8 +20,11 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Suspensions;
+import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.MoveObstacle;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.DelayProxy;
 import org.clusterarium.testservers.TestDeployment;
@@ -122,6 +127,20 @@ class LargeSlotTest {
                     RecoveryAdvisor.advise(now(operations).state(), views).requireRollBack());
             assertThat(keysAt(0)).isEqualTo(KEYS);
             assertThat(cluster.send(0, "CLUSTER", "NODES").exact()).doesNotContain("->-");
+        }
+    }
+
+    @Test
+    void aMoveOnThisComputerBlocksAnotherMoveButNoFailover() throws IOException {
+        try (RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
+            begin(session);
+            OperationJournals journals = TestOperations.journals(folder);
+
+            journals.requireNoUnfinished(node -> true, PlanKind.FAILOVER);
+            assertThatThrownBy(() -> journals.requireNoUnfinished(node -> true, PlanKind.RESHARD))
+                    .isInstanceOfSatisfying(
+                            RefusedException.class,
+                            refused -> assertThat(refused.reason().what()).isEqualTo(LockObstacle.OTHER_PROCESS));
         }
     }
 
