@@ -36,6 +36,6 @@ public record Distance(long roundTripNanos) {
      */
     public long keysAfter(int keys, long nanos) {
         long serverNanos = Math.max(1, nanos - roundTripNanos);
-        return Math.min((long) GROWTH * keys, keys * BUSY_ROUND_TRIPS * roundTripNanos / serverNanos);
+        return Math.min((long) GROWTH * keys, roundTripNanos * BUSY_ROUND_TRIPS * keys / serverNanos);
     }
 }

@@ -2,10 +2,10 @@ package org.clusterarium.app.engine.operation.step;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedSet;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -16,7 +16,7 @@ import org.clusterarium.model.plan.PlanStep;
 final class ImportScan {
     private final StepIo io;
     private final PlanStep.ImportKeys step;
-    private final SequencedSet<ByteBuffer> listed = new LinkedHashSet<>();
+    private final SequencedMap<ByteBuffer, byte[]> listed = new LinkedHashMap<>();
     private CompletableFuture<List<NodeReply>> ahead = CompletableFuture.completedFuture(List.of());
     private String cursor = "0";
     private boolean hasEnded;
@@ -41,7 +41,7 @@ final class ImportScan {
             }
             cursor = cursorOf(page);
             hasEnded = cursor.equals("0");
-            page.items().getLast().texts().forEach(key -> listed.add(ByteBuffer.wrap(key)));
+            page.items().getLast().texts().forEach(key -> listed.put(ByteBuffer.wrap(key), key));
         }
         return Optional.empty();
     }
@@ -50,7 +50,7 @@ final class ImportScan {
     List<byte[]> take(int maxKeys) {
         List<byte[]> keys = new ArrayList<>();
         while (keys.size() < maxKeys && !listed.isEmpty()) {
-            keys.add(listed.removeFirst().array());
+            keys.add(listed.sequencedValues().removeFirst());
         }
         if (!hasEnded && listed.size() < maxKeys) {
             int pages = Math.ceilDiv(maxKeys, Distance.MAX_SCAN_KEYS);
