@@ -18,7 +18,7 @@ public record Pacing(int inFlight, long gapMicros, long stallMillis) {
     private static final int STALLS_IN_NODE_TIMEOUT = 3;
 
     /** Commands come this much more slowly than the server runs them, so that none has to wait there. */
-    private static final double SLACK = 1.2;
+    private static final double SLACK = 1.1;
 
     /**
      * The pacing for a server.

@@ -124,10 +124,10 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
             int minTimeoutMillis,
             int maxTimeoutMillis) {
         /**
-         * A pause of 1 ms is hardly noticed. The timeout starts far below redis-cli's 60 s. A source that waits for a hanging target serves neither clients nor the
+         * A pause of 2 ms is hardly noticed. The timeout starts far below redis-cli's 60 s. A source that waits for a hanging target serves neither clients nor the
          * cluster bus, and would be considered dead itself. A big key gets more time with each attempt.
          */
-        public static final BatchLimits DEFAULT = new BatchLimits(100, 32, 5_000, 1_000, 1_000, 20_000, 1_000, 960_000);
+        public static final BatchLimits DEFAULT = new BatchLimits(200, 32, 5_000, 1_000, 2_000, 20_000, 1_000, 960_000);
 
         BatchLimits withTarget(long micros) {
             return new BatchLimits(
@@ -151,7 +151,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
         private static final int SHRINKAGE = 4;
         private static final int GROWTH = 2;
         private static final int BATCHES_OF_LARGE_SLOT = 20;
-        private static final int LARGE_SLOT_FACTOR = 4;
+        private static final int LARGE_SLOT_FACTOR = 3;
 
         public static final BatchSize FIRST = of(BatchLimits.DEFAULT);
 

@@ -78,6 +78,9 @@ public final class SlotMigration {
     /** After so many polls, about 1.5 s, the source is told anyway: its link to the target may be down. */
     private static final int MAX_BUS_POLLS = 8;
 
+    /** A slot that has turned out to be large gets lists that are this many times as long. */
+    private static final int LARGE_SLOT_LISTS = 3;
+
     private final int slot;
     private final NodeId source;
     private final NodeId target;
@@ -197,7 +200,8 @@ public final class SlotMigration {
      *     clusterCommand), and every node then scans all slots. Only the first slot of a step and the last of a wave need that.
      */
     List<Request> next(BatchSize size, boolean quietly) {
-        int maxKeys = size.limits().listedKeys();
+        // each list costs two round trips in which no key of this slot moves
+        int maxKeys = size.limits().listedKeys() * (movedKeys > size.limits().listedKeys() ? LARGE_SLOT_LISTS : 1);
         if (phase == Phase.TELL_TARGET) {
             isLeftToBus = awaitsBus && !quietly;
         }

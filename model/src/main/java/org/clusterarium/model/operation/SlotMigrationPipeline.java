@@ -34,8 +34,6 @@ public final class SlotMigrationPipeline {
     private final List<Integer> withCopies = new ArrayList<>();
     private final List<Integer> leftOpen = new ArrayList<>();
     private final Window window;
-    /** The keys that the open slots had when the move began. */
-    private long openKeys;
 
     private int doneSlots;
     private long movedKeys;
@@ -99,20 +97,14 @@ public final class SlotMigrationPipeline {
         return all.size() < 2 ? List.of() : all.subList(includesFirst ? 0 : 1, all.size() - 1);
     }
 
-    /** Whether the next {@link #take} with this size opens more slots. */
-    public boolean isAboutToOpenSlots(BatchSize size) {
-        return underWay.isEmpty()
-                && !waiting.isEmpty()
-                && !stopping
-                && failures.isEmpty()
-                && hasRoomFor(waiting.firstKey(), size);
+    /** Whether the next {@link #take} opens more slots. They open together, because slots in different phases would make each other wait in every wave. */
+    public boolean isAboutToOpenSlots() {
+        return underWay.isEmpty() && open.isEmpty() && !waiting.isEmpty() && !stopping && failures.isEmpty();
     }
 
-    private boolean hasRoomFor(int slot, BatchSize size) {
-        return open.isEmpty()
-                || open.size() < window.slots()
-                        && openKeys + window.keys().applyAsLong(slot)
-                                <= size.limits().listedKeys();
+    private boolean hasRoomFor(int slot, long openKeys, BatchSize size) {
+        return open.size() < window.slots()
+                && openKeys + window.keys().applyAsLong(slot) <= size.limits().listedKeys();
     }
 
     /** The slots that this move has emptied, and that the next {@link #take} gives to the target for the first time. */
@@ -166,12 +158,17 @@ public final class SlotMigrationPipeline {
 
     /** Slots are opened only while no stop is wanted and nothing has failed. */
     private void openMoreSlots(BatchSize size) {
-        while (isAboutToOpenSlots(size)) {
+        boolean opens = isAboutToOpenSlots();
+        long keys = 0;
+        while (opens
+                && !waiting.isEmpty()
+                && failures.isEmpty()
+                && (open.isEmpty() || hasRoomFor(waiting.firstKey(), keys, size))) {
             int slot = waiting.firstKey();
             SlotMigration move = waiting.remove(slot);
             if (move != null) {
                 open.put(slot, move);
-                openKeys += window.keys().applyAsLong(slot);
+                keys += window.keys().applyAsLong(slot);
                 removeIfFinished(move);
             }
         }
@@ -206,7 +203,7 @@ public final class SlotMigrationPipeline {
 
     private void remove(SlotMigration move) {
         open.remove(move.slot());
-        openKeys -= window.keys().applyAsLong(move.slot());
+
         hasUnconfirmedKeys |= move.hasUnconfirmedKeys();
     }
 

@@ -20,7 +20,7 @@ class MigrateTuningTest {
     @ValueSource(longs = {0, 500, 20_000})
     void theRoundTripDoesNotShrinkABatch(long roundTripMicros) {
         BatchSize size = settle(new MigrateTuning(roundTripMicros, NODE_TIMEOUT_MILLIS), 10);
-        assertThat(size.keys()).isEqualTo(100);
+        assertThat(size.keys()).isEqualTo(200);
         assertThat(size.limits().listedKeys()).isEqualTo(20_000);
     }
 
@@ -37,7 +37,7 @@ class MigrateTuningTest {
         settle(tuning, 10);
         tuning.moved(1, 100);
         tuning.measured(NodeReply.Text.of("cmdstat_migrate:calls=" + (calls + 2) + ",usec=" + (micros + 9_000_000)));
-        assertThat(tuning.size(OperationPace.FULL).keys()).isEqualTo(100);
+        assertThat(tuning.size(OperationPace.FULL).keys()).isEqualTo(200);
     }
 
     @Test
@@ -46,7 +46,7 @@ class MigrateTuningTest {
             MigrateTuning tuning = new MigrateTuning(roundTrip, NODE_TIMEOUT_MILLIS);
             long commandMicros = 10L * settle(tuning, 10).keys();
             Pacing pacing = tuning.pacing();
-            assertThat((double) commandMicros / pacing.gapMicros()).isBetween(0.5, 0.9);
+            assertThat((double) commandMicros / pacing.gapMicros()).isBetween(0.5, 0.95);
         }
     }
 

@@ -295,7 +295,7 @@ class SlotMigrationTest {
                             move.answered(request, !isList(request) ? OK : request.slot() == 0 ? many : keys("a")));
         }
         List<Request> batches = move.take(SIZE);
-        assertThat(batches).filteredOn(request -> request.slot() == 0).hasSize(10);
+        assertThat(batches).filteredOn(request -> request.slot() == 0).hasSize(5);
         move.halt();
         batches.forEach(request -> move.answered(request, request.slot() == 0 ? MigrateCommand.POSTPONED : OK));
         while (!move.isFinished()) {

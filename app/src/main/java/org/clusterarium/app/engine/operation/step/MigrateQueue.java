@@ -104,7 +104,7 @@ final class MigrateQueue {
     void send() {
         withholdFromUnresponsive();
         BatchSize size = size();
-        int maxKeys = size.forList(size.limits().listedKeys()).keys() * OVERSIZE;
+        int maxKeys = size.forList(Integer.MAX_VALUE).keys() * OVERSIZE;
         returnUnsent(
                 one -> !one.isWanted().getAsBoolean() || one.request().keys().size() > maxKeys,
                 MigrateCommand.POSTPONED);

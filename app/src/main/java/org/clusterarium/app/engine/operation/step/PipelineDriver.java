@@ -223,8 +223,7 @@ final class PipelineDriver implements StepIo.Machine {
 
     /** An open slot must be completed, so no more are opened until the target has shown that the last keys evicted none. */
     private boolean awaitsEvictionCheck() {
-        if (pipeline.isAboutToOpenSlots(context.queue(move.source()).size())
-                && pipeline.movedKeys() > keysAtLastCheck) {
+        if (pipeline.isAboutToOpenSlots() && pipeline.movedKeys() > keysAtLastCheck) {
             keysAtLastCheck = pipeline.movedKeys();
             check(
                     CompletableFuture.supplyAsync(
