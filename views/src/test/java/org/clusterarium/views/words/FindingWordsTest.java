@@ -25,8 +25,10 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.serverlog.Claim;
 import org.clusterarium.model.serverlog.LogIncident;
@@ -219,7 +221,9 @@ class FindingWordsTest {
                 PlanStep.class,
                 new PlanStep.Reset(NODE, false),
                 Plan.SlotMove.class,
-                new Plan.SlotMove(NODE, SampleDeployment.HOST03_6382, SlotSet.ALL));
+                new Plan.SlotMove(NODE, SampleDeployment.HOST03_6382, SlotSet.ALL),
+                Reason.class,
+                Reason.of(AtomicObstacle.DEFECT_PENDING));
         if (ofRisks.containsKey(component.getType())) {
             return ofRisks.get(component.getType());
         } else if (component.getGenericType().getTypeName().endsWith(".Finding>")) {
