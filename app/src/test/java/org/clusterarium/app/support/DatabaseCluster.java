@@ -4,8 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -32,6 +34,7 @@ public final class DatabaseCluster implements AutoCloseable {
     private final class Master {
         private final String id;
         private final int databases;
+        private final Map<Integer, String> marks = new TreeMap<>();
         private final RespServer server = new RespServer(Client::new);
         private final List<SortedSet<String>> keys;
 
@@ -94,6 +97,11 @@ public final class DatabaseCluster implements AutoCloseable {
                     case "SETSLOT" -> {
                         int slot = Integer.parseInt(words.get(2));
                         boolean tells = words.get(3).equals("NODE");
+                        switch (words.get(3)) {
+                            case "MIGRATING" -> marks.put(slot, " [" + slot + "->-" + words.get(4) + "]");
+                            case "IMPORTING" -> marks.put(slot, " [" + slot + "-<-" + words.get(4) + "]");
+                            default -> marks.remove(slot);
+                        }
                         if (tells && words.get(4).equals(masters.get(1).id)) {
                             ofFirst = ofFirst.minus(SlotSet.ofSlots(List.of(slot)));
                         }
@@ -137,7 +145,8 @@ public final class DatabaseCluster implements AutoCloseable {
                         + (master == this ? " myself,master" : " master") + " - 0 0 " + (masters.indexOf(master) + 1)
                         + " connected");
                 slots.ranges().forEach(range -> view.append(" " + range.first() + "-" + range.last()));
-                view.append("\n");
+                view.append(master == this ? String.join("", marks.values()) : "")
+                        .append("\n");
             }
             return view.toString();
         }

@@ -87,6 +87,11 @@ public interface ClusterGateway extends AutoCloseable {
         return send(node, question);
     }
 
+    /** How many commands one call of {@link #sendAll} may have. A server reads a few hundred of them at a time, and serves its clients in between. */
+    default int maxPipeline() {
+        return 500;
+    }
+
     /** Closes the connection to a node, so that the next command opens another one and logs in again. Does nothing if the gateway has no connections. */
     default void reconnect(NodeAddress node) {}
 

@@ -380,6 +380,13 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
 
         @Override
+        public int maxPipeline() {
+            return transport instanceof SocketTransport
+                    ? SocketTransport.MAX_PIPELINE
+                    : ClusterGateway.super.maxPipeline();
+        }
+
+        @Override
         public void reconnect(NodeAddress node) {
             transport.hangUp(reachable(node));
         }

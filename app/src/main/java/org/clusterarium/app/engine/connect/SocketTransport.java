@@ -29,6 +29,8 @@ import org.clusterarium.model.topology.NodeAddress;
  * them off.
  */
 final class SocketTransport implements Transport {
+    /** Its queue has no limit, so a long list of questions needs few round trips. */
+    static final int MAX_PIPELINE = 5_000;
 
     private final GatewayOptions options;
     private final Map<String, DirectLink> links = new ConcurrentHashMap<>();

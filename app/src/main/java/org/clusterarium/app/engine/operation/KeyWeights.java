@@ -133,7 +133,8 @@ public final class KeyWeights {
             for (Map.Entry<Integer, Long> slot : counts.entrySet()) {
                 SlotPlace place = new SlotPlace(slot.getKey(), database);
                 int wanted = (int) Math.min(MAX_LISTED_KEYS, Math.ceil(slot.getValue() * share));
-                if (listed + wanted > MAX_LISTED_KEYS || batch.size() == SlotKeys.PIPELINE) {
+                if (listed + wanted > MAX_LISTED_KEYS
+                        || batch.size() == gateway.gateway().maxPipeline()) {
                     measure(database, list(database, batch));
                     batch.clear();
                     listed = 0;
@@ -159,8 +160,11 @@ public final class KeyWeights {
         }
 
         private void measure(int database, List<BigKey> listed) {
-            for (int from = 0; from < listed.size() && pace.isWanted(); from += SlotKeys.PIPELINE) {
-                List<BigKey> batch = listed.subList(from, Math.min(listed.size(), from + SlotKeys.PIPELINE));
+            for (int from = 0;
+                    from < listed.size() && pace.isWanted();
+                    from += gateway.gateway().maxPipeline()) {
+                List<BigKey> batch = listed.subList(
+                        from, Math.min(listed.size(), from + gateway.gateway().maxPipeline()));
                 long began = System.nanoTime();
                 addWithTypes(database, weighed(batch, askEach(database, "MEMORY USAGE", batch)));
                 pace.pauseAfter(batch.size(), System.nanoTime() - began);

@@ -17,8 +17,6 @@ import org.clusterarium.model.topology.SlotSet;
  * @param databases how many the nodes have
  */
 public record SlotKeys(BlockingGateway gateway, int databases) {
-    /** Commands per round trip. A server reads a few hundred of them at a time, and serves its clients in between. */
-    public static final int PIPELINE = 5_000;
 
     /** The key count of each non-empty slot, over all databases. Slots that the node does not report are left out. */
     public Map<Integer, Long> at(NodeAddress node, SlotSet slots) {
@@ -45,8 +43,9 @@ public record SlotKeys(BlockingGateway gateway, int databases) {
     Map<Integer, Long> in(int database, NodeAddress node, SlotSet slots) {
         List<Integer> all = slots.stream().boxed().toList();
         Map<Integer, Long> counts = new TreeMap<>();
-        for (int from = 0; from < all.size(); from += PIPELINE) {
-            List<Integer> batch = all.subList(from, Math.min(all.size(), from + PIPELINE));
+        for (int from = 0; from < all.size(); from += gateway.gateway().maxPipeline()) {
+            List<Integer> batch = all.subList(
+                    from, Math.min(all.size(), from + gateway.gateway().maxPipeline()));
             List<NodeReply> replies = gateway.ask(
                     node, database, batch.stream().map(SlotKeys::count).toList());
             for (int i = 0; i < replies.size(); i++) {

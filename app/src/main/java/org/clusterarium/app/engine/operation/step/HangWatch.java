@@ -146,6 +146,11 @@ final class HangWatch implements ClusterGateway {
     }
 
     @Override
+    public int maxPipeline() {
+        return gateway.maxPipeline();
+    }
+
+    @Override
     public ConnectionMode mode() {
         return gateway.mode();
     }

@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import org.clusterarium.app.engine.operation.NodeRoutes;
 import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.ServerQuery;
-import org.clusterarium.app.engine.operation.SlotKeys;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -57,8 +56,8 @@ public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime t
     /** The replies in the order of the commands, also errors. */
     List<NodeReply> send(NodeAddress server, int database, List<NodeCommand> commands) {
         List<NodeReply> replies = new ArrayList<>();
-        for (int from = 0; from < commands.size(); from += SlotKeys.PIPELINE) {
-            List<NodeCommand> part = commands.subList(from, Math.min(commands.size(), from + SlotKeys.PIPELINE));
+        for (int from = 0; from < commands.size(); from += gateway.maxPipeline()) {
+            List<NodeCommand> part = commands.subList(from, Math.min(commands.size(), from + gateway.maxPipeline()));
             replies.addAll(await(gateway.sendAll(server, database, part).toCompletableFuture())
                     .orElseGet(() -> Collections.nCopies(part.size(), NodeReply.Unreachable.CLOSED)));
         }

@@ -91,11 +91,7 @@ class ClientCommandsTest {
                 send(mover, master, WRITES, NodeCommand.of("DEL", "moved"));
                 // stands for the commands of a move that its gateway does not see
                 send(others, master, WRITES, NodeCommand.of("PTTL", "moved"));
-                send(
-                        others,
-                        master,
-                        WRITES,
-                        NodeCommand.of("EVAL", "return redis.call('MGET', KEYS[1])", "1", "moved"));
+                send(others, master, WRITES, NodeCommand.of("TYPE", "moved"));
                 send(others, master, READS, NodeCommand.of("GET", "key"));
                 clock.addAndGet(1_000_000);
                 last = read(reader, master, Optional.of(last));
