@@ -90,13 +90,14 @@ class SlotMoveBenchmark {
                 new MoveCluster(cell.server(), folder, cell.slots(), cell.keysInEach(), cell.values().write)) {
             for (int round = 0; round < ROUNDS; round++) {
                 of.apply("ours").add(cluster.moveByProgram(cell.isFar()));
-                of.apply("peer").add(cluster.moveByPeer(cell.isFar()));
+
                 if (cell.isFar()) {
                     of.apply("peer without delay").add(cluster.moveByPeer(false));
                 }
                 if (cell.server() != Kind.REDIS_SERVER) {
                     of.apply("atomic").add(cluster.moveByProgram(cell.isFar(), "--atomic"));
                 }
+                of.apply("peer").add(cluster.moveByPeer(cell.isFar()));
             }
         }
         BenchReport report = new BenchReport("move-" + cell);

@@ -108,17 +108,22 @@ public final class Quantities {
 
     /** An estimated time, e.g. {@code 12 s}, or {@code 1–10 s} where it is a range. */
     public String duration(Estimate time) {
-        String max = duration(time.maxMillis());
         if (!time.isRange()) {
-            return max;
+            return duration(time.maxMillis());
         }
-        // whole seconds: tenths would suggest more precision than an estimate has
-        String min = time.minMillis() < 9_950 ? Math.round(time.minMillis() / 1e3) + " s" : duration(time.minMillis());
+
+        String min = wholeDuration(time.minMillis());
+        String max = wholeDuration(time.maxMillis());
         if (min.equals(max)) {
             return max;
         }
         int unit = min.lastIndexOf(' ');
         return (max.endsWith(min.substring(unit)) ? min.substring(0, unit) : min) + "–" + max;
+    }
+
+    /** Tenths of a second would suggest more precision than an estimate has. */
+    private String wholeDuration(long millis) {
+        return millis < 9_950 ? Math.round(millis / 1e3) + " s" : duration(millis);
     }
 
     /** An estimated time in its largest unit, e.g. {@code < 0.1 s}, {@code 0.4 s}, {@code 12 s}, {@code 3 min}, {@code 2 h}. */

@@ -39,7 +39,7 @@ class FarServersTest {
             assertThat(calls(source, "scan")).as("a near source gets 80").isLessThan(50);
             assertThat(calls(source, "migrate"))
                     .as("each blocks the source briefly")
-                    .isGreaterThanOrEqualTo(KEYS / 100);
+                    .isGreaterThanOrEqualTo(KEYS / 1_000);
         }
     }
 

@@ -239,7 +239,7 @@ class JoiningTest {
     void thePlanSaysThatKeysCannotComeBackFromANewerNewcomer(String option) {
         TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_6_2, 1, 0);
         started.add(cluster);
-
+        List.of("{06S}", "{key}").forEach(key -> cluster.send(0, "SET", key, "value"));
         run("add-node", fresh().hostAndPort(), cluster.addresses().get(0).hostAndPort(), "--rebalance", option);
 
         assertThat(commands.said()).containsOnlyOnce("cannot read keys of the newer");

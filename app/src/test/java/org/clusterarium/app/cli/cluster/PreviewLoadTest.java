@@ -44,7 +44,7 @@ class PreviewLoadTest {
             String target = cluster.addresses().get(1).hostAndPort();
             commands.execute("cluster", "reshard", seed, "--slot-ranges", "0-899", "--to", target, "--dry-run");
 
-            assertThat(commands.out()).contains("900 slots, " + moved + " keys, ", " bytes, about 1–10 s");
+            assertThat(commands.out()).contains("900 slots, " + moved + " keys, ", " bytes, about 0–3 s");
             Map<String, Long> source = calls(cluster, 0);
             assertThat(source).as(source.toString()).satisfies(calls -> {
                 assertThat(calls.get("memory|usage")).isBetween((long) SLOTS, moved);

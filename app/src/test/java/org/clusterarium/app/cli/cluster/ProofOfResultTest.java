@@ -266,8 +266,7 @@ class ProofOfResultTest {
                 TestDeployment.cluster(TestServer.REDIS_8_6, 3, 0, "--rename-command", "RESTORE", "PUT")) {
             fill(cluster.addresses().get(0));
 
-            assertThat(reshard(cluster.addresses(), List.of())).isOne();
-
+            assertThat(reshard(cluster.addresses(), List.of("--atomic"))).isOne();
             assertThat(commands.said()).contains("does not take a test key", "Nothing was changed");
             assertThat(keys(cluster.addresses().get(0))).isEqualTo(120);
         }
@@ -394,9 +393,9 @@ class ProofOfResultTest {
                 LyingProxy proxy = new LyingProxy("RESTORE|DEL")) {
             fill(cluster.addresses().get(0));
 
-            assertThat(reshard(cluster.addresses(), proxy.before(cluster.addresses())))
-                    .isOne();
-
+            List<String> options = new ArrayList<>(proxy.before(cluster.addresses()));
+            options.add("--atomic");
+            assertThat(reshard(cluster.addresses(), options)).isOne();
             assertThat(commands.said()).contains("keys of type hash were lost").doesNotContain("[OK]");
             assertThat(keys(cluster.addresses().get(0))).isEqualTo(KEYS_PER_SLOT);
 

@@ -183,7 +183,7 @@ class ServersOfTodayTest {
                     .as(commands.said())
                     .isZero();
             assertThat(commands.out())
-                    .contains("1 slot, about 1–10 s", "You cannot limit the speed")
+                    .contains("1 slot, 100 keys, about 0–3 s", "You cannot limit the speed")
                     .contains("with 100 keys moved");
         }
     }

@@ -143,7 +143,12 @@ public final class MoveRisks {
         risks.addAll(ofAtomicMigration(plan, scan.capabilities));
         oneWayToNewcomers(plan, scan.capabilities, now).forEach(risks::add);
         scan.replicaWaitRisk(now).ifPresent(risks::add);
-        Map<NodeId, KeyWeights.Weights> counted = scan.weigh(scan.slots(move -> true), 0, ScanPace.UNLIMITED);
+        // a share of the source's memory is too rough a guess to refuse a move, so sizes are sampled where they decide
+        // that
+        long sampled = scan.capabilities.targetsThatMayFill(plan).isEmpty()
+                ? 0
+                : KEYS_PER_SLOT * plan.movedSlots().size();
+        Map<NodeId, KeyWeights.Weights> counted = scan.weigh(scan.slots(move -> true), sampled, ScanPace.UNLIMITED);
         return new MoveContents(figures(counted.values()), risks, false, scan.capabilities.longestRoundTripMicros());
     }
 
