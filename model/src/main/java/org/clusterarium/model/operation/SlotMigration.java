@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -100,6 +101,9 @@ public final class SlotMigration {
     private int notifiedOthers;
     private int attempt;
     private int movedKeys;
+
+    /** Timeouts of MIGRATE since all listed keys last arrived. They slow only this slot, which may have a big key. */
+    private int timeouts;
 
     /** Whether the target may hold copies that this move has sent before. MIGRATE then uses REPLACE. */
     private boolean mayHaveCopies;
@@ -213,10 +217,7 @@ public final class SlotMigration {
                 IntStream.range(0, options.databases())
                         .mapToObj(one -> listKeys(source, one, maxKeys))
                         .toList();
-            case MIGRATE ->
-                transfer.batches(size, options.bigKeys()).stream()
-                        .map(batch -> migrateBatch(batch, size))
-                        .toList();
+            case MIGRATE -> migrateBatches(size);
             // after a timeout, check that the target answers: otherwise the next MIGRATE would wait for it again
             case CHECK_TARGET -> to(target, NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)));
             case TELL_TARGET ->
@@ -250,6 +251,16 @@ public final class SlotMigration {
                 node,
                 NodeCommand.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(maxKeys)),
                 List.of());
+    }
+
+    private List<Request> migrateBatches(BatchSize usual) {
+        BatchSize size = Stream.iterate(usual, BatchSize::afterTimeout)
+                .skip(timeouts)
+                .findFirst()
+                .orElseThrow();
+        return transfer.batches(size, options.bigKeys()).stream()
+                .map(batch -> migrateBatch(batch, size))
+                .toList();
     }
 
     private Request migrateBatch(List<byte[]> keys, BatchSize size) {
@@ -304,6 +315,11 @@ public final class SlotMigration {
         movedKeys += reply.isOk() ? batch.size() : 0;
         if (transfer.isAnswered()) {
             attempt = transfer.movedKeys() > 0 ? 0 : attempt;
+            timeouts = switch (Outcome.of(transfer.decisiveReply())) {
+                case OK -> 0;
+                case TIMED_OUT -> timeouts + 1;
+                default -> timeouts;
+            };
             handleReply(transfer.decisiveReply());
         }
     }

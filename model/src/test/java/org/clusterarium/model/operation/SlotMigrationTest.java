@@ -405,6 +405,15 @@ class SlotMigrationTest {
     }
 
     @Test
+    void aTimeoutSlowsASlotOnlyUntilItsKeysArrive() {
+        SlotMigration move = toMigrate(SlotSituation.FRESH);
+        answer(move, TIMEOUT, OK, keys("a"), TIMEOUT, OK, keys("a"));
+        assertThat(words(next(move))).contains(" 4000 ");
+        answer(move, OK, keys("b"));
+        assertThat(words(next(move))).contains(" 1000 ");
+    }
+
+    @Test
     void aKeyThatLeavesTheSourceAfterATimeoutStaysUnconfirmed() {
         SlotMigration move = toMigrate(SlotSituation.FRESH);
         answer(move, TIMEOUT, OK, keys("b"), OK, keys());

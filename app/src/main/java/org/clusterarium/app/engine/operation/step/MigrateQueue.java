@@ -196,10 +196,6 @@ final class MigrateQueue {
         List<Waiting> unsent = batch.subList(answers.size(), batch.size());
         unsent.reversed().forEach(waiting::addFirst);
 
-        if (answers.stream()
-                .anyMatch(answer -> MigrateCommand.Outcome.of(answer) == MigrateCommand.Outcome.TIMED_OUT)) {
-            tuning.timedOut();
-        }
         for (int i = 0; i < answers.size(); i++) {
             // each waiting request would fail alone, and that delays the move's return after a failover
             boolean isEndDown = answers.get(i) instanceof NodeReply.Unreachable silence
