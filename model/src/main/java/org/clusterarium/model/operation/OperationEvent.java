@@ -2,7 +2,6 @@ package org.clusterarium.model.operation;
 
 import java.util.Optional;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -51,8 +50,7 @@ public sealed interface OperationEvent {
      * @param replicationId its {@code master_replid}; a successor that does not know it may have copied the master after a restart
      */
     @WireName("Identified")
-    record Identified(
-            NodeId master, String runId, @RecordCodec.Added Optional<String> replicationId) implements OperationEvent {}
+    record Identified(NodeId master, String runId, Optional<String> replicationId) implements OperationEvent {}
 
     /** The absolute path of the folder that a backup writes to. A later process resumes it there. */
     @WireName("Saving")

@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.text.EarlierFormats;
 import org.clusterarium.model.text.LineReader;
-import org.clusterarium.model.text.LineWriter;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.RecordFile;
@@ -20,8 +21,12 @@ import org.clusterarium.model.topology.ClusterTopology;
  * @param torn whether the last line was cut off by a crash. Before more is written, the file is cut behind its last line feed.
  */
 public record OperationJournal(Operation operation, List<JournalEntry> entries, boolean torn) {
-    private static final RecordFile<Header> HEADER =
-            new RecordFile<>("Journal", Header.class, new TextLimits(300_000, 1_000_000, 0));
+    private static final RecordFile<Header> HEADER = new RecordFile<>(
+            "Journal",
+            Header.class,
+            new TextLimits(300_000, 1_000_000, 0),
+            EarlierFormats.PRESENT,
+            EarlierFormats::journal);
 
     private static final RecordCodec<JournalEntry> ENTRIES = new RecordCodec<>(JournalEntry.class);
 
@@ -48,7 +53,7 @@ public record OperationJournal(Operation operation, List<JournalEntry> entries, 
 
     /** Writes one event as one line with its end. */
     public static void write(JournalEntry entry, Appendable out) throws IOException {
-        ENTRIES.write(entry, new LineWriter(out, false).begin(""));
+        ENTRIES.write(entry, HEADER.writer(out).begin(""));
     }
 
     /**
@@ -58,7 +63,7 @@ public record OperationJournal(Operation operation, List<JournalEntry> entries, 
      * @throws IOException if the source fails
      */
     public static OperationJournal read(Reader source) throws IOException {
-        LineReader lines = HEADER.reader(source);
+        LineReader lines = HEADER.open(source);
         Header header = HEADER.readPrefix(lines);
         try {
             Operation operation = Operation.prepare(header.id(), header.plan(), header.before(), header.slotsPerStep());
@@ -73,6 +78,11 @@ public record OperationJournal(Operation operation, List<JournalEntry> entries, 
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw lines.malformed(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Returns a journal of an earlier release in the present format, so that events can be appended; empty if it needs no conversion. */
+    public static Optional<String> converted(String journal) throws IOException {
+        return HEADER.converted(journal);
     }
 
     /**

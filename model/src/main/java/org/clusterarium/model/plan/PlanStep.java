@@ -3,7 +3,6 @@ package org.clusterarium.model.plan;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -16,7 +15,7 @@ import org.clusterarium.model.topology.SlotSet;
  * unless the cluster shows that it was done.
  *
  * <p>A new kind of step is a record here, a class in {@code app.engine.operation.step} with its rights and commands, a line in {@code Step.of}, its sentence in
- * {@code Plan.properties}, and its line in {@code docs/json.md}. Files and JSON answers need nothing more.
+ * {@code Plan.properties}, and its line in {@code docs/json.md}. It changes the format of plans and journals, see {@code SavedRecordsTest}.
  */
 public sealed interface PlanStep {
     /** The step's preconditions, its effect on the topology, and how it is undone. */
@@ -382,11 +381,8 @@ public sealed interface PlanStep {
      * @param fingerprint tells the planned backup from another one in the same folder; empty if it is unknown
      */
     @WireName("RestoreData")
-    record RestoreData(
-            String folder,
-            long keys,
-            boolean withoutModules,
-            @RecordCodec.Added Optional<String> fingerprint) implements PlanStep {
+    record RestoreData(String folder, long keys, boolean withoutModules, Optional<String> fingerprint)
+            implements PlanStep {
         @Override
         public StepRule rule() {
             return StepRule.irreversible(Projection::noChange);

@@ -3,7 +3,6 @@ package org.clusterarium.model.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
@@ -134,12 +133,7 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
      * @param settings that an undo restores; if empty, it restores only the quorum
      */
     @WireName("SentinelRemove")
-    record Remove(
-            String name,
-            NodeAddress master,
-            int quorum,
-            NodeAddress sentinel,
-            @RecordCodec.Added Optional<MonitorSettings> settings)
+    record Remove(String name, NodeAddress master, int quorum, NodeAddress sentinel, Optional<MonitorSettings> settings)
             implements SentinelStep {
         static Remove of(MasterReport watched, NodeAddress sentinel) {
             return new Remove(

@@ -33,6 +33,7 @@ public final class LineReader {
 
     private boolean truncated;
     private long lastTimestamp;
+    private boolean hasNames;
 
     /**
      * Creates a reader.
@@ -43,6 +44,18 @@ public final class LineReader {
         this.what = what;
         this.source = source;
         this.limits = limits;
+    }
+
+    /** From now on, each field of a record stands behind its name. */
+    LineReader withNames(boolean named) {
+        hasNames = named;
+        return this;
+    }
+
+    void name(String field) {
+        if (hasNames) {
+            expect(field + ":");
+        }
     }
 
     public MalformedTextException malformed(String reason) {
@@ -294,7 +307,7 @@ public final class LineReader {
         }
     }
 
-    private static String abbreviated(String word) {
+    static String abbreviated(String word) {
         return word.length() <= 60 ? word : word.substring(0, 60) + "…";
     }
 }

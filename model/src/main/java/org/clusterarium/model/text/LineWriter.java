@@ -23,6 +23,7 @@ public final class LineWriter {
     private final boolean refersBack;
     private final StringBuilder line = new StringBuilder();
     private long lastTimestamp;
+    private boolean hasNames;
 
     /**
      * Creates a writer.
@@ -32,6 +33,18 @@ public final class LineWriter {
     public LineWriter(Appendable out, boolean refersBack) {
         this.out = out;
         this.refersBack = refersBack;
+    }
+
+    /** From now on, each field of a record is written behind its name. */
+    LineWriter withNames(boolean named) {
+        hasNames = named;
+        return this;
+    }
+
+    void name(String field) {
+        if (hasNames) {
+            word(field + ":");
+        }
     }
 
     public LineWriter begin(String word) {

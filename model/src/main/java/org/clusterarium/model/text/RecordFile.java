@@ -2,7 +2,9 @@ package org.clusterarium.model.text;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Writes and reads a record as a file: a header line with type and version, then a line for each component, which begins with its name. {@link RecordCodec} says how
@@ -11,21 +13,34 @@ import java.util.Locale;
  * @param <T> the record
  */
 public final class RecordFile<T> {
-    private static final long VERSION = 1;
 
     private final String name;
     private final String magic;
     private final Class<T> type;
     private final TextLimits limits;
     private final RecordForm form;
+    private final int version;
+    private final Conversion conversion;
+
+    /** Converts the lines behind the header line, from an earlier version to the present one. */
+    public interface Conversion {
+        String convert(LineReader earlier) throws IOException;
+    }
 
     /**
-     * Creates a file format.
+     * Creates a file format of version 1, in which the fields of a line have no names.
      *
      * @param name the kind of file, such as {@code Recording}
      * @param limits for reading; if they permit nodes, each full node id is written only once
      */
     public RecordFile(String name, Class<T> type, TextLimits limits) {
+        this(name, type, limits, 1, earlier -> "");
+    }
+
+    /** Creates a file format of a later version, in which each field stands behind its name. */
+    public RecordFile(String name, Class<T> type, TextLimits limits, int version, Conversion conversion) {
+        this.version = version;
+        this.conversion = conversion;
         this.name = name;
         this.type = type;
         this.limits = limits;
@@ -35,8 +50,8 @@ public final class RecordFile<T> {
 
     /** Writes the record, including a final line end. */
     public void write(T record, Appendable out) throws IOException {
-        LineWriter lines = new LineWriter(out, limits.nodes() > 0);
-        lines.begin(magic).number(VERSION).end();
+        LineWriter lines = writer(out);
+        lines.begin(magic).number(version).end();
         form.writeNamed(record, lines);
     }
 
@@ -52,7 +67,7 @@ public final class RecordFile<T> {
 
     /** Reads a record within other limits than the default ones. */
     public T read(Reader source, TextLimits customLimits) throws IOException {
-        LineReader lines = new LineReader(name, source, customLimits);
+        LineReader lines = open(source, customLimits);
         T record = readPrefix(lines);
         if (lines.nextLine()) {
             throw lines.malformed("something follows after the end");
@@ -60,22 +75,54 @@ public final class RecordFile<T> {
         return record;
     }
 
-    /** Reads the record from the start of a text; more lines may follow it. */
+    /** Reads the record from the lines that {@link #open} has returned; more lines may follow it. */
     public T readPrefix(LineReader lines) throws IOException {
-        if (!lines.nextLine() || !lines.word().equals(magic)) {
-            throw lines.malformed(
-                    "this is no " + name.toLowerCase(Locale.ROOT) + ": it must begin with '" + magic + "'");
-        }
-        long version = lines.number();
-        if (version != VERSION) {
-            throw lines.malformed("version " + version + " is not known, only " + VERSION);
-        }
-        lines.finish();
         return type.cast(form.readNamed(lines));
     }
 
-    /** Returns a reader of lines, for a text that goes on after the record. */
-    public LineReader reader(Reader source) {
-        return new LineReader(name, source, limits);
+    /** Returns the whole text in the present version; empty unless it has the header line of an earlier one. */
+    public Optional<String> converted(String text) throws IOException {
+        if (!text.startsWith(magic + " ")) {
+            return Optional.empty();
+        }
+        LineReader lines = new LineReader(name, new StringReader(text), limits);
+        return readVersion(lines) == version ? Optional.empty() : Optional.of(convert(lines));
+    }
+
+    private String convert(LineReader earlier) throws IOException {
+        return magic + " " + version + "\n" + conversion.convert(earlier);
+    }
+
+    private int readVersion(LineReader lines) throws IOException {
+        String kind = name.toLowerCase(Locale.ROOT);
+        if (!lines.nextLine() || !lines.word().equals(magic)) {
+            throw lines.malformed("this is no " + kind + ": it must begin with '" + magic + "'");
+        }
+        int found = lines.count();
+        if (found > version) {
+            throw lines.malformed("a later release of Clusterarium wrote this " + kind + " in format " + found
+                    + ", and this release reads up to format " + version + ". Update Clusterarium to open it");
+        } else if (found == 0) {
+            throw lines.malformed("there is no format 0");
+        }
+        lines.finish();
+        return found;
+    }
+
+    /** Reads the header line, and returns the other lines in the present version. */
+    public LineReader open(Reader source) throws IOException {
+        return open(source, limits);
+    }
+
+    private LineReader open(Reader source, TextLimits within) throws IOException {
+        LineReader lines = new LineReader(name, source, within);
+        return readVersion(lines) == version
+                ? lines.withNames(version > 1)
+                : open(new StringReader(convert(lines)), within);
+    }
+
+    /** Returns a writer of lines, for a text that goes on after the record. */
+    public LineWriter writer(Appendable out) {
+        return new LineWriter(out, limits.nodes() > 0).withNames(version > 1);
     }
 }

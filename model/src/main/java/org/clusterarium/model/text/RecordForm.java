@@ -55,6 +55,7 @@ final class RecordForm extends Form {
     @Override
     void write(Object record, LineWriter out) {
         for (int i = 0; i < forms.length; i++) {
+            out.name(components[i].getName());
             forms[i].write(Records.part(components[i], record), out);
         }
     }
@@ -94,6 +95,7 @@ final class RecordForm extends Form {
     Object read(LineReader in) {
         Object[] values = new Object[forms.length];
         for (int i = 0; i < forms.length; i++) {
+            in.name(components[i].getName());
             boolean isLeftOut = !in.hasWord() && components[i].isAnnotationPresent(RecordCodec.Added.class);
             values[i] = isLeftOut ? Optional.empty() : forms[i].read(in);
         }

@@ -127,7 +127,13 @@ class OperationTest {
         StringBuilder header = new StringBuilder();
         OperationJournal.writeHeader(rebalance(), header);
         for (String line : List.of(
-                "5 done 0", "5 begun 99", "5 began 0", "x begun 0", "5 begun", "5 pause 3", "5 begun 0\n6 begun 0")) {
+                "timeMillis: 5 event: done step: 0",
+                "timeMillis: 5 event: begun step: 99",
+                "timeMillis: 5 event: began step: 0",
+                "timeMillis: x event: begun step: 0",
+                "timeMillis: 5 event: begun",
+                "timeMillis: 5 event: pause step: 3",
+                "timeMillis: 5 event: begun step: 0\ntimeMillis: 6 event: begun step: 0")) {
             assertThatExceptionOfType(MalformedTextException.class)
                     .isThrownBy(() -> OperationJournal.read(new StringReader(header + line + "\n")))
                     .withMessageContaining("Journal, line ");

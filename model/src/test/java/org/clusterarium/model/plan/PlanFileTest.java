@@ -6,6 +6,8 @@ import static org.clusterarium.model.plan.Clusters.id;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +55,7 @@ class PlanFileTest {
 
     @Test
     void anEarlierRemovalAtASentinelIsReadWithoutSettings() throws IOException {
-        String earlier = text(everyStep()).replace(" 1 7 12 12 7\n", "\n");
+        String earlier = Files.readString(Path.of("src/test/resources/earlier/ffe57a52/every-step.clusterarium-plan"));
 
         assertThat(read(earlier).steps())
                 .anyMatch(step -> step instanceof SentinelStep.Remove remove
@@ -71,13 +73,14 @@ class PlanFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            clusterarium-plan 1      | clusterarium-plan 2       | version 2 is not known
-            clusterarium-plan 1      | something else            | this is no plan
+            clusterarium-plan 2      | clusterarium-plan 3       | a later release of Clusterarium wrote this plan
+            clusterarium-plan 2      | something else            | this is no plan
             kind UNDO                | kind WISH                 | no such PlanKind: 'WISH'
             move-slots               | teleport-slots            | no such planstep: 'teleport-slots'
             3-5,16383                | 3-5,16384                 | not a slot range: '16384'
             3-5,16383                | -                         | needs slots
-            await-agreement 7        | await-agreement 7 8       | more words than expected
+            agreement nodes: 7       | agreement nodes: 7 8      | more words than expected
+            agreement nodes: 7       | agreement members: 7      | expected 'nodes:'
             ORDERLY                  | POLITELY                  | no such FailoverMode
             7050 17050               | 70500 17050               | not a port
             balance 1                | balance 2                 | neither 0 nor 1

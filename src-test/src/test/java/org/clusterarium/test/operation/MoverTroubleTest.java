@@ -257,7 +257,9 @@ class MoverTroubleTest {
         }
         Path journal = program.journals().getLast();
         byte[] whole = Files.readAllBytes(journal);
-        Files.writeString(journal, Files.readString(journal).replaceFirst("\n( [0-9]{13} )", "\n 17 nonsense\n$1"));
+        Files.writeString(
+                journal,
+                Files.readString(journal).replaceFirst("\n( timeMillis: )", "\n timeMillis: 17 event: nonsense\n$1"));
         Program.Outcome damaged = program.run("cluster", "resume", source.address());
         assertThat(damaged.code()).isEqualTo(1);
         assertThat(damaged.output()).contains(journal.getFileName().toString(), "nonsense", "cluster check");

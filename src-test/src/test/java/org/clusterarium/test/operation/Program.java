@@ -163,7 +163,9 @@ public final class Program {
 
     /** Those of a journal that tell an event: they begin with its time. */
     static List<String> events(List<String> lines) {
-        return lines.stream().filter(line -> line.matches(" [0-9]{13} .*")).toList();
+        return lines.stream()
+                .filter(line -> line.matches(" timeMillis: [0-9]{13} .*"))
+                .toList();
     }
 
     /** Lines of all journals. */

@@ -32,7 +32,7 @@ class ClusterUpgradeTest {
     private static final int KEYS = 50;
     private static final int MASTER = 0;
     private static final int REPLICA = 1;
-    private static final Pattern NOTE_WITHOUT_KEYS = Pattern.compile(" noted .* 0 -\n");
+    private static final Pattern NOTE_WITHOUT_KEYS = Pattern.compile(" noted .* keys: 0 settings: -\n");
 
     private final TestDeployment cluster = TestDeployment.cluster(
             1, 1, "--appendonly", "yes", "--appendfsync", "always", "--cluster-node-timeout", "60000");

@@ -18,6 +18,7 @@ import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationJournal;
 import org.clusterarium.model.operation.OperationJournal.JournalEntry;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.text.MalformedTextException;
 
 /**
  * The journal file of one operation, open for appending. While it is open, a lock keeps other processes from resuming the operation.
@@ -71,7 +72,7 @@ public final class JournalFile implements AutoCloseable {
     }
 
     /**
-     * Opens a journal to continue it, and removes a truncated last line.
+     * Opens a journal to continue it. Converts the journal of an earlier release, and removes a truncated last line.
      *
      * @throws IOException if it cannot be written, or another process holds it
      */
@@ -79,6 +80,12 @@ public final class JournalFile implements AutoCloseable {
         ProcessLock lock = ProcessLock.take(path);
         try {
             byte[] content = Files.readAllBytes(path);
+            Optional<String> converted = OperationJournal.converted(new String(content, StandardCharsets.UTF_8));
+            if (converted.isPresent()) {
+                content = converted.get().getBytes(StandardCharsets.UTF_8);
+                AtomicFile.write(path, content);
+                forceFolder(path.resolveSibling(""));
+            }
             int end = content.length;
             while (end > 0 && content[end - 1] != '\n') {
                 end--;
@@ -87,7 +94,7 @@ public final class JournalFile implements AutoCloseable {
             channel.truncate(end);
             channel.force(true);
             return new JournalFile(path, lock, channel);
-        } catch (IOException e) {
+        } catch (IOException | MalformedTextException e) {
             lock.close();
             throw e;
         }
