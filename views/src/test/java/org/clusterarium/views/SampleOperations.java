@@ -52,6 +52,7 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RestorePlanner.BackupContent;
 import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
@@ -67,6 +68,11 @@ import org.clusterarium.model.topology.SlotLoad;
  * An operation that was started moves on by {@link #happens} and {@link #finishSteps} only.
  */
 public final class SampleOperations implements Operations, Inspection {
+    /** What the user had accepted at the last start. */
+    public Set<Harm> acceptedHarms = Set.of();
+    /** Refuses each start for which its harm is not accepted. */
+    public Optional<RefusedException> neededConsent = Optional.empty();
+
     /** Keys of every slot of a survey. */
     public static final int KEYS_PER_SLOT = 7;
     /** Bytes of every slot of a survey. */
@@ -353,8 +359,16 @@ public final class SampleOperations implements Operations, Inspection {
     }
 
     @Override
-    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method) {
+    public CompletionStage<OperationProgress> start(
+            Plan plan, OperationPace pace, MoveMethod method, Set<Harm> accepted) {
         asked.add("start " + plan.kind() + " " + pace.keysPerSecond() + (method == MoveMethod.ATOMIC ? " atomic" : ""));
+        acceptedHarms = accepted;
+        if (neededConsent
+                .filter(refused -> !accepted.containsAll(
+                        Harm.behind(refused.reason()).stream().toList()))
+                .isPresent()) {
+            return CompletableFuture.failedFuture(neededConsent.get());
+        }
         return refusal.isPresent() ? failed() : begin(plan, pace);
     }
 

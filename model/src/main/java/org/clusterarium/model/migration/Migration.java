@@ -1,5 +1,6 @@
 package org.clusterarium.model.migration;
 
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Port to a running migration. No method blocks, and any thread may call them. */
@@ -19,10 +20,10 @@ public interface Migration {
      * Switches as soon as everything is copied and compared. Afterwards the old deployment follows the new one.
      *
      * @param redirect a shell command that sends the applications to the other side; empty for none
-     * @param areWritesStopped whether the user has stopped the applications; needed if {@link MigrationPreview#switchRisk} names a risk
+     * @param accepted those of {@link MigrationPreview#switchRisks} that the user has accepted
      * @return fails with a {@link MigrationException} if the switch or the command fails
      */
-    CompletionStage<Void> switchOver(String redirect, boolean areWritesStopped);
+    CompletionStage<Void> switchOver(String redirect, Set<Notice.Kind> accepted);
 
     /** Stops the migration; it can be resumed later. */
     void stop();

@@ -20,8 +20,10 @@ import org.clusterarium.model.topology.HashSlot;
  *
  * @param isResumed whether it has begun earlier
  * @param notices the worst first
+ * @param serverRisks the servers that would stop a switch now
  */
-public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, List<Notice> notices) {
+public record MigrationPreview(
+        Inventory from, Inventory to, boolean isResumed, List<Notice> notices, List<Notice> serverRisks) {
     /** Copy rate measured in the benchmark, on two cores. */
     private static final long KEYS_PER_SECOND = 100_000;
 
@@ -34,6 +36,10 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
     private static final long MAX_CLOCK_DIFFERENCE_MILLIS = 2_000;
     private static final Comparator<Notice> WORST_FIRST =
             Comparator.comparing((Notice notice) -> notice.kind().level()).reversed();
+
+    public MigrationPreview(Inventory from, Inventory to, boolean isResumed, List<Notice> notices) {
+        this(from, to, isResumed, notices, List.of());
+    }
 
     public static MigrationPreview of(Inventory from, Inventory to, boolean isResumed) {
         List<Notice> notices = new ArrayList<>();
@@ -205,7 +211,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         List<Notice> all = new ArrayList<>(notices);
         all.removeIf(notice -> notice.kind() == Kind.ARRAYS_MISSING);
         all.addFirst(Notice.of(Kind.ARRAYS, to.name(), key));
-        return new MigrationPreview(from, to, isResumed, all);
+        return new MigrationPreview(from, to, isResumed, all, serverRisks);
     }
 
     /** The preview with one more notice. */
@@ -216,7 +222,8 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
                 isResumed,
                 Stream.concat(notices.stream(), Stream.of(notice))
                         .sorted(WORST_FIRST)
-                        .toList());
+                        .toList(),
+                serverRisks);
     }
 
     private static String missing(Set<?> all, Set<?> present) {
@@ -250,6 +257,15 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
                 .filter(notice -> notice.kind().level().compareTo(Notice.Level.RISK) >= 0
                         && !accepted.contains(notice.kind().acceptedAs()))
                 .toList();
+    }
+
+    public MigrationPreview withServerRisks(List<Notice> risks) {
+        return new MigrationPreview(from, to, isResumed, notices, risks);
+    }
+
+    /** All risks that the user must accept for a switch. */
+    public List<Notice> switchRisks() {
+        return Stream.concat(switchRisk().stream(), serverRisks.stream()).toList();
     }
 
     /** Why the program cannot stop the writes of the applications in a switch; empty if it can. */

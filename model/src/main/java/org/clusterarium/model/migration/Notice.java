@@ -54,6 +54,8 @@ public record Notice(Kind kind, List<Object> facts) {
         STILL_READ_ONLY(Level.NOTE),
         SAVED_RIGHTS(Level.NOTE),
         FILES_UPDATED(Level.NOTE),
+        FILES_KEPT_WRITABLE(Level.NOTE),
+        CLOSE_FOR_GOOD(Level.NOTE),
         SOURCE_IS_REPLICA(Level.NOTE),
         MASTER_MOVED(Level.NOTE),
         NO_REPLICAS(Level.NOTE),
@@ -93,6 +95,9 @@ public record Notice(Kind kind, List<Object> facts) {
         SELECTORS(Level.RISK),
         SCRIPTS_NOT_STOPPED(Level.RISK),
         SCRIPT_KEYS(Level.RISK),
+        SOURCE_SILENT(Level.RISK),
+        REPLICA_LACKS_KEYS(Level.RISK),
+        REPLICA_UNCHECKED(Level.RISK),
 
         SAME_DEPLOYMENT(Level.REFUSAL),
         TARGET_IS_REPLICA(Level.REFUSAL),
@@ -137,8 +142,14 @@ public record Notice(Kind kind, List<Object> facts) {
                 case EVICTED -> LOW_MEMORY;
                 case OLD_SIDE_WRITTEN, OLD_SIDE_OPEN -> TARGET_NOT_EMPTY;
                 case SELECTORS, SCRIPTS_NOT_STOPPED -> WRITES_NOT_STOPPED;
+                case REPLICA_UNCHECKED -> REPLICA_LACKS_KEYS;
                 default -> this;
             };
+        }
+
+        /** Whether this risk comes from the state of a server. It stops only a switch, and may have passed by then. */
+        public boolean isOfServers() {
+            return this == SOURCE_SILENT || acceptedAs() == REPLICA_LACKS_KEYS;
         }
 
         /** Whether such a note means that the result of the migration is not verified. */

@@ -2,8 +2,10 @@ package org.clusterarium.model.operation;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.preview.Harm;
 
 /**
  * Starts, pauses, resumes and undoes plans on a deployment, one at a time. Safe to call from any thread; no method blocks. A stage fails with an
@@ -18,8 +20,15 @@ public interface Operations {
      * Begins to carry out a plan; the stage ends when it has begun. Fails, and changes nothing, while another operation is under way
      * or was left unfinished, when the mode permits no changes, and when the plan does not fit the cluster any more. An operation that has failed is
      * cancelled first.
+     *
+     * @param accepted the harms that the user has accepted
      */
-    CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method);
+    CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method, Set<Harm> accepted);
+
+    /** Begins a plan for which the user has accepted no harm. */
+    default CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method) {
+        return start(plan, pace, method, Set.of());
+    }
 
     /** Begins a plan whose slots, if it has any, move key by key. */
     default CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {

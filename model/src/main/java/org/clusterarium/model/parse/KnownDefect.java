@@ -108,6 +108,15 @@ public enum KnownDefect {
     /** The source of CLUSTER MIGRATESLOTS can give the slot to a third node. Source: Valkey #5534. */
     THIRD_NODE_GETS_SLOT(Product.VALKEY, "9.0", "9.0.9 9.1.5 9.2.2"),
     /**
+     * With a read-only default user, the server skips the transactions of its append-only file at a start. Workaround: a migration keeps such rights out of the
+     * files. Source: findings/read-only-default-user-loses-transactions-at-a-restart.sh; not seen on 8.6.
+     */
+    TRANSACTIONS_SKIPPED_BY_REDIS(Product.REDIS, "7.0", "8.6.0"),
+
+    /** As {@link #TRANSACTIONS_SKIPPED_BY_REDIS}. Source: seen on Valkey 8.1.1, and not on 9.1.2. */
+    TRANSACTIONS_SKIPPED_BY_VALKEY(Product.VALKEY, "7.2", "9.1.2"),
+
+    /**
      * If a transaction has a script in it, CLUSTER MIGRATESLOTS transfers the script's writes, but not the writes after it.
      * Source: seen on Valkey 9.1.2: findings/atomic-slot-migration-tears-transactions-apart.sh.
      */

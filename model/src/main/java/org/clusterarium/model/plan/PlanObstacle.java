@@ -203,6 +203,11 @@ public enum PlanObstacle implements ReasonCode {
             "Key {0} has {1} MB. While it moves, {2} and its new master would not answer for up to {3} s. This is longer than the node timeout, so replicas would take over"),
     TARGET_EVICTS(
             "{0} has room for {1} MB but would get about {2} MB of keys. With its maxmemory-policy it would delete other keys. Give it more memory"),
+    MEMORY_UNKNOWN("{0} does not report its memory in INFO, so the program cannot tell whether keys would be evicted"),
+    SERVERS_UNLISTED(
+            "Sentinel {0} does not list its replicas, so the program cannot tell whether the reset forgets a former master"),
+    DUMP_WOULD_STAY(
+            "{0} has persistence off, but would write a dump for this transfer, and load those old keys at its next start. Set repl-diskless-sync to yes there"),
     TARGET_FILLS(
             "{0} has room for {1} MB but would get about {2} MB of keys. It would then refuse writes. Raise its maxmemory"),
     SETTING_FILLS("These nodes use too much memory for this {0}, and would delete keys or refuse writes: {1}"),

@@ -2,6 +2,8 @@ package org.clusterarium.model.preview;
 
 import java.util.Optional;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -14,7 +16,25 @@ public enum Harm {
     /** A planned failover, or a sync with a successor, can lose acknowledged writes. */
     LOSE_WRITES,
     /** A master has too little memory for its keys. */
-    EVICT;
+    EVICT,
+    /** A key blocks its servers for longer than the node timeout, so that replicas take over in the middle of a move. */
+    BIG_KEYS,
+    /** Sentinels forget a server that can return as a second master. */
+    FORGET_SERVERS;
+
+    /** The harm that the user must accept to get past a refusal; empty if no consent does that. */
+    public static Optional<Harm> behind(Reason refusal) {
+        return Optional.ofNullable(
+                switch (refusal.what()) {
+                    case PlanObstacle.TARGET_EVICTS,
+                            PlanObstacle.TARGET_FILLS,
+                            PlanObstacle.IMPORT_EVICTS,
+                            PlanObstacle.MEMORY_UNKNOWN -> EVICT;
+                    case PlanObstacle.KEY_STALLS -> BIG_KEYS;
+                    case PlanObstacle.SERVER_FORGOTTEN, PlanObstacle.SERVERS_UNLISTED -> FORGET_SERVERS;
+                    default -> null;
+                });
+    }
 
     /**
      * The harm that a risk of a plan announces; empty for risks that need no consent of their own.
@@ -28,7 +48,10 @@ public enum Harm {
             when successor.refusesWrites() && hasUsableMaster(successor.replica(), before) -> Optional.of(STOP_WRITES);
             case Risk.SuccessorCannotSave(var replica)
             when hasUsableMaster(replica, before) -> Optional.of(STOP_WRITES);
-            case Risk.KeysMissing _, Risk.NewerWritesDropped _, Risk.EarlierSuccessor _ -> Optional.of(LOSE_WRITES);
+            case Risk.BigKey key when key.outlastsNodes() -> Optional.of(BIG_KEYS);
+            case Risk.ServerForgotten _ when plan.repointedMaster().isEmpty() -> Optional.of(FORGET_SERVERS);
+            case Risk.KeysMissing _, Risk.NewerWritesDropped _, Risk.EarlierSuccessor _, Risk.UncountedKeysDropped _ ->
+                Optional.of(LOSE_WRITES);
             case Risk.WritesRefused refused when hasUsableMaster(refused.replica(), before) -> Optional.of(LOSE_WRITES);
             // an old master has keys as a rule, but more than the new one suggests that the user has mixed them up
             case Risk.KeysDropped drop when drop.keys() > drop.mastersKeys() -> Optional.of(LOSE_WRITES);
@@ -49,6 +72,7 @@ public enum Harm {
 
     private static boolean isOfMemory(SettingEffect effect) {
         return effect == SettingEffect.MEMORY_FULL
+                || effect == SettingEffect.MEMORY_UNKNOWN
                 || effect == SettingEffect.BACKLOG_FILLS
                 || effect == SettingEffect.MEMORY_FULL_AFTER_FAILOVER;
     }

@@ -243,6 +243,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record OwnWritesDropped(NodeId node, NodeId master) implements Risk {}
 
+    /** A master that does not report its number of keys becomes a replica, and the sync deletes its keys. */
+    @WireName("UncountedKeysDropped")
+    @Rated(Level.HIGH)
+    record UncountedKeysDropped(NodeId node, NodeId master) implements Risk {}
+
     /**
      * The master refuses every write, because too few replicas are left for its {@code min-replicas-to-write}.
      *

@@ -366,10 +366,12 @@ final class RiskAssessor {
                 .node(replicate.node())
                 .filter(ClusterNode::isMaster)
                 .isPresent();
-        if (isMaster
-                && keys > 0
-                && plan.kind() == PlanKind.REPLICATE
-                && !picture.topology().has(Capability.SLOTS)) {
+        if (!isMaster || plan.kind() != PlanKind.REPLICATE || picture.topology().has(Capability.SLOTS)) {
+            return;
+        }
+        if (!picture.factsOf(replicate.node()).hasKeyCount()) {
+            risks.add(new Risk.UncountedKeysDropped(replicate.node(), replicate.master()));
+        } else if (keys > 0) {
             risks.add(new Risk.KeysDropped(
                     replicate.node(),
                     replicate.master(),

@@ -10,6 +10,8 @@ public enum SettingEffect {
     MEMORY_FULL(Risk.Level.HIGH),
     /** A replica uses more than the limit. It ignores the limit until it is promoted. */
     MEMORY_FULL_AFTER_FAILOVER(Risk.Level.HIGH),
+    /** The node hides INFO or still loads its data, so it may use more than the limit. */
+    MEMORY_UNKNOWN(Risk.Level.HIGH),
     /** The replication backlog counts for the limit, and will grow beyond it. */
     BACKLOG_FILLS(Risk.Level.HIGH),
     /** Less than a tenth of the limit is free. */

@@ -147,6 +147,8 @@ final class SettingRisks {
         ServerState facts = picture.factsOf(node.id());
         if (limit == 0 || facts.maxMemoryBytes() > 0 && limit >= facts.maxMemoryBytes()) {
             return Optional.empty();
+        } else if (!facts.hasKeyCount()) {
+            return Optional.of(SettingEffect.MEMORY_UNKNOWN);
         } else if (facts.usedMemoryBytes() >= limit) {
             return Optional.of(full(node));
         } else if (facts.bytesWithFullBacklog() >= limit) {
@@ -174,7 +176,9 @@ final class SettingRisks {
         boolean isFull = picture.factsOf(node.id()).isNearlyFull();
         boolean evictsMore =
                 before.equals(NO_EVICTION) || before.startsWith("volatile") && policy.startsWith("allkeys");
-        if (isFull && (evictsMore || policy.equals(NO_EVICTION))) {
+        if (evictsMore && !picture.factsOf(node.id()).hasKeyCount()) {
+            return Optional.of(SettingEffect.MEMORY_UNKNOWN);
+        } else if (isFull && (evictsMore || policy.equals(NO_EVICTION))) {
             return Optional.of(full(node));
         }
         return when(evictsMore, SettingEffect.EVICTION);

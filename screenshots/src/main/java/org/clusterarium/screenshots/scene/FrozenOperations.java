@@ -33,6 +33,7 @@ import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.RestorePlanner.RestoreFacts;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
@@ -120,7 +121,8 @@ final class FrozenOperations implements Operations, Inspection {
     }
 
     @Override
-    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method) {
+    public CompletionStage<OperationProgress> start(
+            Plan plan, OperationPace pace, MoveMethod method, Set<Harm> accepted) {
         ClusterSurvey before = FrozenSurvey.at(lab, Set.of(Measure.KEYS));
         Operation operation =
                 Operation.prepare("picture", plan, before.picture().topology(), Operation.DEFAULT_SLOTS_PER_STEP);

@@ -1,18 +1,20 @@
 package org.clusterarium.views.migration;
 
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
-import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableSet;
 import javafx.util.Subscription;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Migration;
@@ -20,6 +22,7 @@ import org.clusterarium.model.migration.MigrationPreview;
 import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Migrations;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.views.control.Changes;
 
@@ -55,7 +58,7 @@ final class RunningMigrationViewModel {
     private final ReadOnlyObjectWrapper<Optional<MigrationPreview>> plan =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final StringProperty redirect = new SimpleStringProperty("");
-    private final BooleanProperty areWritesStopped = new SimpleBooleanProperty();
+    private final ObservableSet<Notice.Kind> accepted = FXCollections.observableSet(EnumSet.noneOf(Notice.Kind.class));
     /** The redirect commands, by the name of the side they lead to. The command of one direction must never run for the other. */
     private final Map<String, String> redirects = new HashMap<>();
 
@@ -195,7 +198,7 @@ final class RunningMigrationViewModel {
                     outlook -> {
                         redirect.set(
                                 redirects.getOrDefault(outlook.preview().to().name(), ""));
-                        areWritesStopped.set(false);
+                        accepted.clear();
                         plan.set(Optional.of(outlook.preview()).filter(any -> canPause()));
                     },
                     failure -> {});
@@ -212,14 +215,16 @@ final class RunningMigrationViewModel {
         return redirect;
     }
 
-    BooleanProperty areWritesStopped() {
-        return areWritesStopped;
+    /** The risks of the planned switch that the user has accepted. */
+    ObservableSet<Notice.Kind> accepted() {
+        return accepted;
     }
 
     boolean canSwitch() {
         return canPlanSwitch()
                 && plan.get()
-                        .filter(shown -> shown.switchRisk().isEmpty() || areWritesStopped.get())
+                        .filter(shown -> shown.switchRisks().stream()
+                                .allMatch(risk -> accepted.contains(risk.kind().acceptedAs())))
                         .isPresent();
     }
 
@@ -235,7 +240,7 @@ final class RunningMigrationViewModel {
         redirects.put(plan.get().orElseThrow().to().name(), command);
         requestedAction.set(Action.SWITCH);
         plan.set(Optional.empty());
-        awaited.whenDone(migration.switchOver(command, areWritesStopped.get()), done -> switched(), failure -> {
+        awaited.whenDone(migration.switchOver(command, Set.copyOf(accepted)), done -> switched(), failure -> {
             switched();
             // do not report the error of a failed migration here: its status already shows it
             if (!(failure instanceof CancellationException) && status.get().phase() != Phase.FAILED) {

@@ -5,8 +5,10 @@ import static org.clusterarium.views.migration.PageParts.paragraph;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -241,20 +243,19 @@ final class RunningPane extends VBox {
             getChildren().add(steps);
             plan.notices().forEach(notice -> getChildren().add(parts.notice(notice)));
             getChildren().addAll(label, command, paragraph(parts.texts.get("redirect.help"), "muted"));
-            plan.switchRisk().ifPresent(risk -> {
-                CheckBox stopped = PageParts.check(
-                        "writes-stopped",
-                        parts.texts.get("writesStopped", plan.from().name()));
-                stopped.selectedProperty().bindBidirectional(model.areWritesStopped());
-                getChildren().addAll(parts.notice(risk), stopped);
-            });
+            plan.switchRisks().stream()
+                    .collect(Collectors.groupingBy(risk -> risk.kind().acceptedAs(), TreeMap::new, Collectors.toList()))
+                    .forEach((kind, risks) -> {
+                        risks.forEach(risk -> getChildren().add(parts.notice(risk)));
+                        getChildren().add(consent(kind, model, plan, parts));
+                    });
             Button go = parts.button("switch", model::switchOver, "accent");
             go.setText(parts.texts.get("button.switch.to", plan.to().address()));
             getChildren().add(PageParts.row(parts.button("cancel-switch", model::cancelSwitch), go));
             Runnable update = () -> go.setDisable(!model.canSwitch());
             updates = Subscription.combine(
                     model.subscribe(update),
-                    model.areWritesStopped().subscribe(any -> update.run()),
+                    model.accepted().subscribe(update),
                     model.redirect().subscribe(typed -> {
                         steps.getChildren()
                                 .setAll(parts.words.switchPlan(plan, typed).stream()
@@ -262,6 +263,28 @@ final class RunningPane extends VBox {
                                         .toList());
                         steps.getChildren().getFirst().getStyleClass().add("panel-title");
                     }));
+        }
+
+        private static CheckBox consent(
+                Notice.Kind risk, RunningMigrationViewModel model, MigrationPreview plan, PageParts parts) {
+            CheckBox box = switch (risk) {
+                case SOURCE_SILENT -> PageParts.check("skip-silent", parts.texts.get("skipSilent"));
+                case REPLICA_LACKS_KEYS ->
+                    PageParts.check("incomplete-replicas", parts.texts.get("incompleteReplicas"));
+                default ->
+                    PageParts.check(
+                            "writes-stopped",
+                            parts.texts.get("writesStopped", plan.from().name()));
+            };
+            box.setSelected(model.accepted().contains(risk));
+            box.selectedProperty().subscribe((before, isAccepted) -> {
+                if (isAccepted) {
+                    model.accepted().add(risk);
+                } else {
+                    model.accepted().remove(risk);
+                }
+            });
+            return box;
         }
 
         void takeFocus() {

@@ -18,6 +18,7 @@ import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.watch.Deployment;
@@ -48,6 +49,9 @@ public final class OperationsViewModel {
     private final StringProperty typedName = new SimpleStringProperty("");
     private final ReadOnlyBooleanWrapper starting = new ReadOnlyBooleanWrapper();
     private final Set<Harm> acceptedHarms = EnumSet.noneOf(Harm.class);
+    /** The harms that only the checks at a start have found. */
+    private final Set<Harm> refusedHarms = EnumSet.noneOf(Harm.class);
+
     /** Until this time on the deployment's clock, only a dangerous plan asks for the name again; 0 if it was not typed. */
     private long nameValidUntilMicros;
 
@@ -68,7 +72,10 @@ public final class OperationsViewModel {
         moment.deployment()
                 .map(shown -> shown.flatMap(Deployment::lab).isPresent())
                 .subscribe(isLab -> pace.set(isLab ? OperationPace.CLASSROOM : OperationPace.FULL));
-        staged.staged().map(shown -> shown.map(StagedPlan::plan)).subscribe((before, after) -> acceptedHarms.clear());
+        staged.staged().map(shown -> shown.map(StagedPlan::plan)).subscribe((before, after) -> {
+            acceptedHarms.clear();
+            refusedHarms.clear();
+        });
     }
 
     public StagedPlanViewModel staged() {
@@ -137,8 +144,15 @@ public final class OperationsViewModel {
             if (plan.staleness().isBlocking()) {
                 return Optional.of(Obstacle.STALE);
             }
-            return acceptedHarms.containsAll(plan.harms()) ? Optional.empty() : Optional.of(Obstacle.UNACCEPTED);
+            return acceptedHarms.containsAll(harms()) ? Optional.empty() : Optional.of(Obstacle.UNACCEPTED);
         });
+    }
+
+    /** What the user must accept before the staged plan can be applied. */
+    Set<Harm> harms() {
+        Set<Harm> all = EnumSet.copyOf(refusedHarms);
+        staged.staged().get().ifPresent(plan -> all.addAll(plan.harms()));
+        return all;
     }
 
     /** Accepts a harm of the staged plan, or takes that back. Another plan needs a new consent. */
@@ -319,10 +333,12 @@ public final class OperationsViewModel {
         startRequest.await(
                 moment.operations()
                         .orElseThrow()
-                        .start(plan.plan(), pace.get(), staged.method().method()),
+                        .start(plan.plan(), pace.get(), staged.method().method(), Set.copyOf(acceptedHarms)),
                 begun -> finishStarting(staged::begun),
-                failure -> finishStarting(
-                        () -> staged.showProblem(StagingProblem.of(StagingProblem.Kind.NOT_STARTED, failure))));
+                failure -> finishStarting(() -> {
+                    Harm.behind(Reason.of(failure)).ifPresent(refusedHarms::add);
+                    staged.showProblem(StagingProblem.of(StagingProblem.Kind.NOT_STARTED, failure));
+                }));
     }
 
     private void finishStarting(Runnable result) {

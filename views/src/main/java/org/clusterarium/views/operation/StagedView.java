@@ -70,6 +70,7 @@ final class StagedView extends VBox {
                 model.staged().scanningKeys().subscribe((before, after) -> build()),
                 model.staged().keysSeen().subscribe(this::showKeyProgress),
                 folded.subscribe((before, after) -> build()),
+                model.staged().problem().map(any -> model.harms()).subscribe((before, after) -> build()),
                 model.starting().subscribe(value -> update()),
                 model.pace().subscribe(chosen -> {
                     pace.show(chosen);
@@ -94,7 +95,7 @@ final class StagedView extends VBox {
                 VBox.setVgrow(body, Priority.ALWAYS);
                 parts.addAll(List.of(body, pace, atomic));
             }
-            plan.get().harms().forEach(harm -> parts.add(consent(harm)));
+            model.harms().forEach(harm -> parts.add(consent(harm)));
             // put the operate-mode button above the last row, so that the row stays in place when it disappears
             parts.add(operate);
             showTools(plan.get());

@@ -228,6 +228,7 @@ public final class PlanWords {
                 new Object[] {step(step), version, newVersion};
             case Risk.ServerForgotten(var server, var master) -> of(nameAt(server), master);
             case Risk.SentinelForgotten(var sentinel, var master) -> of(nameAt(sentinel), master);
+            case Risk.UncountedKeysDropped(var node, var master) -> of(node, master);
             case Risk.OwnWritesDropped(var node, var master) -> of(node, master);
             case Risk.KeysDropped(var node, var master, var keys, var theirs) -> of(node, master, keys, theirs);
             case Risk.WritesStop(var master, var wanted, var passes) -> new Object[] {names.apply(master), wanted};

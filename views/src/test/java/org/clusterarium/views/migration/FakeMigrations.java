@@ -162,8 +162,8 @@ final class FakeMigrations implements Migrations, Migrations.Sides, Migration {
     }
 
     @Override
-    public CompletionStage<Void> switchOver(String redirect, boolean areWritesStopped) {
-        calls.add("switch " + redirect + " " + areWritesStopped);
+    public CompletionStage<Void> switchOver(String redirect, Set<Notice.Kind> accepted) {
+        calls.add("switch " + redirect + " " + accepted.contains(Notice.Kind.WRITES_NOT_STOPPED));
         switched = new CompletableFuture<>();
         return switched;
     }

@@ -13,6 +13,7 @@ import org.clusterarium.model.migration.MigrationPreview;
 import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Migrations.Outlook;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.views.migration.RunningMigrationViewModel.Action;
 import org.clusterarium.views.migration.RunningMigrationViewModel.Figures;
@@ -89,16 +90,28 @@ class RunningMigrationViewModelTest {
         MigrationPreview risky = new MigrationPreview(
                 side("old", Optional.of("CLIENT PAUSE")), side("new", Optional.empty()), true, List.of());
         plan(risky);
-        model.areWritesStopped().set(true);
+        model.accepted().add(Notice.Kind.WRITES_NOT_STOPPED);
         model.cancelSwitch();
 
         plan(risky);
         model.switchOver();
         assertThat(port.calls).isEmpty();
 
-        model.areWritesStopped().set(true);
+        model.accepted().add(Notice.Kind.WRITES_NOT_STOPPED);
         model.switchOver();
         assertThat(port.calls).containsExactly("switch  true");
+    }
+
+    @Test
+    void eachRiskOfAServerNeedsItsOwnTick() {
+        plan(preview("old", "new")
+                .withServerRisks(List.of(
+                        Notice.of(Notice.Kind.SOURCE_SILENT, "a:1"), Notice.of(Notice.Kind.REPLICA_UNCHECKED, "b:1"))));
+        model.accepted().add(Notice.Kind.SOURCE_SILENT);
+        assertThat(model.canSwitch()).isFalse();
+
+        model.accepted().add(Notice.Kind.REPLICA_LACKS_KEYS);
+        assertThat(model.canSwitch()).isTrue();
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -151,6 +152,22 @@ class OperationsViewModelTest {
 
         operations.staged().stage(setting(PlanKind.CONFIGURE, option, second));
         assertThat(operations.obstacleToApply()).contains(Obstacle.UNACCEPTED);
+    }
+
+    @Test
+    void aHarmThatOnlyTheStartFindsCanBeAccepted() {
+        connect(ConnectionLabel.DEV).switchMode(ConnectionMode.OPERATE, "");
+        port.neededConsent = Optional.of(new RefusedException(PlanObstacle.MEMORY_UNKNOWN, HOST01_6381));
+        operations.staged().stage(setting(PlanKind.CONFIGURE, "timeout", "5"));
+
+        operations.apply();
+        assertThat(operations.harms()).containsExactly(Harm.EVICT);
+        assertThat(operations.obstacleToApply()).contains(Obstacle.UNACCEPTED);
+
+        operations.accept(Harm.EVICT, true);
+        operations.apply();
+        assertThat(port.acceptedHarms).containsExactly(Harm.EVICT);
+        assertThat(operations.staged().staged().get()).isEmpty();
     }
 
     private Plan setting(PlanKind kind, String option, String value) {

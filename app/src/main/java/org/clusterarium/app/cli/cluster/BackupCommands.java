@@ -25,6 +25,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RestorePlanner;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.SlotSet;
 import picocli.CommandLine.Command;
@@ -68,7 +69,7 @@ public final class BackupCommands {
             String note = "This replaces the earlier backup in " + words.getLast();
             Optional<BackupLoss> loss = BackupLoss.find(Path.of(words.getLast()), cluster.picture());
             note += loss.map(Backup::sentence).orElse("");
-            if (loss.isPresent() && lacksConsentToLoss()) {
+            if (loss.isPresent() && !dryRun && !accepted().contains(Harm.LOSE_WRITES)) {
                 throw new IllegalStateException(
                         note + ". Nothing was changed. Name another folder, or add --lose-writes.");
             }
@@ -76,9 +77,18 @@ public final class BackupCommands {
         }
 
         private static String sentence(BackupLoss loss) {
-            return ". That backup has " + Counted.of(loss.earlierKeys(), "key")
-                    + (loss.slots().equals(SlotSet.ALL) ? "" : " in slots " + loss.slots())
-                    + ", but the servers have only " + Counted.of(loss.keys(), "key");
+            return switch (loss) {
+                case BackupLoss.Shrunk(var slots, var earlierKeys, var keys) ->
+                    ". That backup has " + Counted.of(earlierKeys, "key")
+                            + (slots.equals(SlotSet.ALL) ? "" : " in slots " + slots)
+                            + ", but the servers have only " + Counted.of(keys, "key");
+                case BackupLoss.Uncounted(var master) ->
+                    ". That backup may have keys that the servers have lost: " + master.hostAndPort()
+                            + " does not report its number of keys";
+                case BackupLoss.Unreadable(var why) ->
+                    ". That backup may have keys that the servers have lost, but its keys cannot be counted ("
+                            + why.text() + ")";
+            };
         }
 
         /** A backup changes no server, so only the loss of an earlier one needs a confirmation. */

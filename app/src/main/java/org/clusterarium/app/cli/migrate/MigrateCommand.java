@@ -61,7 +61,11 @@ public final class MigrateCommand extends ServerCommand {
             Kind.SCRIPT_KEYS,
             "--scripts-name-keys",
             Kind.WRITES_NOT_STOPPED,
-            "--writes-stopped");
+            "--writes-stopped",
+            Kind.SOURCE_SILENT,
+            "--skip-silent-servers",
+            Kind.REPLICA_LACKS_KEYS,
+            "--allow-incomplete-replicas");
 
     @Parameters(
             index = "0",
@@ -163,6 +167,16 @@ public final class MigrateCommand extends ServerCommand {
             names = "--writes-stopped",
             description = "Risk: you have stopped all writes, so switch although the program cannot stop them.")
     private boolean writesStopped;
+
+    @Option(
+            names = "--skip-silent-servers",
+            description = "Risk: switch although servers of SOURCE do not answer, and stay writable.")
+    private boolean skipsSilentServers;
+
+    @Option(
+            names = "--allow-incomplete-replicas",
+            description = "Risk: switch although a replica of TARGET may lack keys.")
+    private boolean allowsIncompleteReplicas;
 
     @Mixin
     private final SourceLogin login = new SourceLogin();

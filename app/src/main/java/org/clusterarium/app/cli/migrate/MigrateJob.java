@@ -73,7 +73,7 @@ final class MigrateJob {
                 .filter(any -> switches)
                 .ifPresent(file -> obstacles.add(Notice.of(Kind.REDIRECT_MISSING, file)));
         printLines(words.preview(preview, command.rate));
-        Stream.concat(preview.notices().stream(), preview.switchRisk().stream())
+        Stream.concat(preview.notices().stream(), preview.switchRisks().stream())
                 .filter(notice -> !obstacles.contains(notice))
                 .forEach(notice -> printLines(List.of("[NOTE] " + words.of(notice))));
         if (switches) {
@@ -129,8 +129,7 @@ final class MigrateJob {
         CompletableFuture<Void> ended = migration.ended().toCompletableFuture();
         CompletableFuture<Void> switchConfirmed = new CompletableFuture<>();
         CompletableFuture<Void> switched = switches
-                ? switchConfirmed.thenCompose(now -> migration.switchOver(
-                        command.redirect, command.accepted().contains(Kind.WRITES_NOT_STOPPED)))
+                ? switchConfirmed.thenCompose(now -> migration.switchOver(command.redirect, command.accepted()))
                 : CompletableFuture.completedFuture(null);
         if (command.yes) {
             switchConfirmed.complete(null);

@@ -26,7 +26,6 @@ import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.ProviderCheck;
-import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
@@ -134,14 +133,9 @@ public abstract class OperationCommand extends ServerCommand {
         return planned;
     }
 
-    /** Returns the risks that the user has accepted with options such as {@code --evict}. They apply together with {@code --yes}. */
-    protected Set<PlanObstacle> accepted() {
+    /** Returns the harms that the user has accepted with options such as {@code --evict}. */
+    protected Set<Harm> accepted() {
         return risks.accepted();
-    }
-
-    /** Whether the plan would begin without a question, although the user has not accepted a loss with {@code --lose-writes}. */
-    protected final boolean lacksConsentToLoss() {
-        return yes && !dryRun && !risks.loseWrites;
     }
 
     @Override
@@ -269,20 +263,14 @@ public abstract class OperationCommand extends ServerCommand {
         }
         // until the plan begins, Ctrl-C prints that nothing was changed
         try (SafeStop untilBegun = new SafeStop(() -> {}, "nothing was changed.", Duration.ZERO)) {
-            ClusterGateway gateway = context(session).gateway();
-            if (yes && !risks.stopWrites) {
-                planned.requireNo(Harm.STOP_WRITES, gateway);
+            if (!yes && !console.json()) {
+                // a refusal then follows the risk that causes it
+                PlanReport.print(console, planned);
             }
-            if (lacksConsentToLoss()) {
-                planned.requireNo(Harm.LOSE_WRITES, gateway);
-            }
-            if (yes && !risks.evict) {
-                planned.requireNo(Harm.EVICT, gateway);
-            }
+            planned.requireNoHarmBut(accepted(), context(session).gateway());
             if (!yes) {
                 requireAccess(session, planned);
-            }
-            if (!console.json()) {
+            } else if (!console.json()) {
                 PlanReport.print(console, planned);
             }
             if (!yes && !isConfirmed()) {
@@ -369,7 +357,8 @@ public abstract class OperationCommand extends ServerCommand {
         ClusterTopology now = planned.topology();
         RunnerOptions options = RunnerOptions.DEFAULT
                 .withMethod(planned.method())
-                .with(openSlots, yes ? accepted() : RunnerOptions.ACCEPTABLE_RISKS);
+                .withOpenSlots(openSlots)
+                .accepting(accepted());
         OperationReport report = new OperationReport(console, environment, new PlainNames(now, plan.nodes()));
         try (OperationRun run = OperationRun.begin(
                 context, environment.journals(console::warn), plan, now, options, planned.pace(), report)) {

@@ -1,9 +1,11 @@
 package org.clusterarium.app.cli.operation;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.operation.OperationContext;
@@ -27,6 +29,7 @@ import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.preview.SettingEffect;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
@@ -133,9 +136,16 @@ public record PreviewedPlan(
         }
     }
 
-    /** Refuses a plan that does this harm. This is for {@code --yes}: without it, the user sees the harm among the risks before confirming. */
-    void requireNo(Harm harm, ClusterGateway gateway) {
-        for (Risk risk : preview().risks()) {
+    /** Refuses a plan that does any other harm than these. */
+    void requireNoHarmBut(Set<Harm> accepted, ClusterGateway gateway) {
+        List<Risk> risks = preview().risks();
+        EnumSet.allOf(Harm.class).stream()
+                .filter(harm -> !accepted.contains(harm))
+                .forEach(harm -> requireNo(harm, risks, gateway));
+    }
+
+    private void requireNo(Harm harm, List<Risk> risks, ClusterGateway gateway) {
+        for (Risk risk : risks) {
             if (Harm.of(risk, plan, topology()).equals(Optional.of(harm))) {
                 if (risk instanceof Risk.Memory memory && !plan.moves().isEmpty()) {
                     requireNoEviction(memory, gateway);
@@ -154,49 +164,35 @@ public record PreviewedPlan(
             long used = survey.picture().factsOf(memory.target()).usedMemoryBytes();
             long freeMib = Math.max(0, memory.maxMemoryBytes() - used) >> 20;
             long arrivingMib = Math.ceilDiv(memory.usedBytesAfter() - used, 1 << 20);
-            throw refused("--evict", PlanObstacle.TARGET_EVICTS, memory.target(), freeMib, arrivingMib);
+            throw refused(Harm.EVICT, PlanObstacle.TARGET_EVICTS, memory.target(), freeMib, arrivingMib);
         }
     }
 
     private RefusedException refused(Risk risk, Harm harm) {
         PlanWords words = PlanWords.ofAddresses(topology(), Locale.ENGLISH);
         return switch (risk) {
-            case Risk.WritesStop stop ->
-                refused("--stop-writes", PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
+            case Risk.WritesStop stop -> refused(harm, PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
             case Risk.SuccessorRefuses successor ->
-                refused(
-                        "--stop-writes",
-                        PlanObstacle.REFUSES,
-                        successor.replica(),
-                        "writes",
-                        "its ACL lets no user write");
-            case Risk.SuccessorCannotSave _ -> refused("--stop-writes", PlanObstacle.SAID, words.risk(risk));
-            case Risk.NewerWritesDropped _,
-                    Risk.StaleSuccessor _,
-                    Risk.EarlierSuccessor _,
-                    Risk.KeysDropped _,
-                    Risk.WritesRefused _,
-                    Risk.OwnWritesDropped _ -> refused("--lose-writes", PlanObstacle.SAID, words.risk(risk));
+                refused(harm, PlanObstacle.REFUSES, successor.replica(), "writes", "its ACL lets no user write");
+
             case Risk.KeysMissing lack ->
-                refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
+                refused(harm, PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
             case Risk.Memory(var successor, var used, var maxBytes, var guess) ->
-                refused("--evict", PlanObstacle.HEIR_TOO_SMALL, successor, maxBytes >> 20, used >> 20);
+                refused(harm, PlanObstacle.HEIR_TOO_SMALL, successor, maxBytes >> 20, used >> 20);
             case Risk.Setting set
-            when harm == Harm.EVICT -> refused("--evict", PlanObstacle.SETTING_FILLS, set.option(), set.nodes());
-            case Risk.Setting set ->
-                refused("--stop-writes", PlanObstacle.SETTING_STOPS_CLIENTS, set.option(), set.nodes());
-            default -> throw new IllegalArgumentException("No option accepts this risk: " + risk);
+            when set.effect() == SettingEffect.MEMORY_UNKNOWN -> refused(harm, PlanObstacle.SAID, words.risk(risk));
+            case Risk.Setting set
+            when harm == Harm.EVICT -> refused(harm, PlanObstacle.SETTING_FILLS, set.option(), set.nodes());
+            case Risk.Setting set -> refused(harm, PlanObstacle.SETTING_STOPS_CLIENTS, set.option(), set.nodes());
+            default -> refused(harm, PlanObstacle.SAID, words.risk(risk));
         };
     }
 
-    /** @param option the option that overrides this refusal */
-    private static RefusedException refused(String option, PlanObstacle what, Object... facts) {
+    private static RefusedException refused(Harm harm, PlanObstacle what, Object... facts) {
         RefusedException refused = new RefusedException(what, facts);
         String message = String.valueOf(refused.getMessage());
         return new RefusedException(
-                message + (message.endsWith(".") ? "" : ".") + " Nothing was changed; " + option
-                        + " does it all the same.",
-                refused.reason());
+                message + (message.endsWith(".") ? "" : ".") + RiskOptions.hint(harm), refused.reason());
     }
 
     /** Tells the user that keys are still being measured. */

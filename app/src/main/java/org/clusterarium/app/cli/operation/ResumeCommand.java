@@ -92,6 +92,9 @@ public final class ResumeCommand extends ServerCommand {
     private final PaceOption pace = new PaceOption();
 
     @Mixin
+    private final RiskOptions.OfMoves risks = new RiskOptions.OfMoves();
+
+    @Mixin
     private final LockOption lockOption = new LockOption();
 
     @Mixin
@@ -190,7 +193,7 @@ public final class ResumeCommand extends ServerCommand {
             throw new ParameterException(
                     spec.commandLine(), "--keep-target cannot be combined with --replace, --roll-back or --leave.");
         }
-        RunnerOptions usual = RunnerOptions.DEFAULT;
+        RunnerOptions usual = RunnerOptions.DEFAULT.accepting(risks.accepted());
         return usual.withMove(usual.move().withReplace(replace)).withKeepTarget(keepTarget);
     }
 

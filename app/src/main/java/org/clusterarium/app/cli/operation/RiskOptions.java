@@ -2,61 +2,77 @@ package org.clusterarium.app.cli.operation;
 
 import java.util.EnumSet;
 import java.util.Set;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Harm;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options with which a script accepts a risk that {@code --yes} alone does not. */
+/** The options with which the user accepts a harm. Neither {@code --yes} nor a typed "yes" does that. */
 final class RiskOptions {
-    @Option(
-            names = "--big-keys",
-            description = "With --yes, also move keys that stop their servers for longer than the node timeout.")
-    private boolean bigKeys;
-
-    @Option(
-            names = "--evict",
-            description =
-                    "With --yes, go on although a master will have too little memory: it deletes keys, or refuses writes.")
-    boolean evict;
+    @Mixin
+    private final OfMoves ofMoves = new OfMoves();
 
     @Option(
             names = "--stop-writes",
             description =
-                    "With --yes, go on although clients cannot write to a master afterwards, for example because of min-replicas-to-write.")
-    boolean stopWrites;
+                    "Go on although clients cannot write to a master afterwards, for example because of min-replicas-to-write.")
+    private boolean stopWrites;
 
     @Option(
             names = "--lose-writes",
             description =
-                    "With --yes, go on although acknowledged writes can be lost, as when the new master lacks keys of another server.")
-    boolean loseWrites;
+                    "Go on although acknowledged writes can be lost, as when the new master lacks keys of another server.")
+    private boolean loseWrites;
 
-    Set<PlanObstacle> accepted() {
-        Set<PlanObstacle> accepted = EnumSet.noneOf(PlanObstacle.class);
+    /** The harms that are also checked while keys move, so that a resumed operation can meet them. */
+    static final class OfMoves {
+        @Option(
+                names = "--big-keys",
+                description = "Also move keys that stop their servers for longer than the node timeout.")
+        private boolean bigKeys;
 
-        if (bigKeys) {
-            accepted.add(PlanObstacle.KEY_STALLS);
+        @Option(
+                names = "--evict",
+                description =
+                        "Go on although a master will have too little memory: it deletes keys, or refuses writes.")
+        private boolean evict;
+
+        Set<Harm> accepted() {
+            Set<Harm> accepted = EnumSet.noneOf(Harm.class);
+            if (bigKeys) {
+                accepted.add(Harm.BIG_KEYS);
+            }
+            if (evict) {
+                accepted.add(Harm.EVICT);
+            }
+            return accepted;
         }
-        if (evict) {
-            accepted.add(PlanObstacle.TARGET_EVICTS);
-            accepted.add(PlanObstacle.IMPORT_EVICTS);
-            accepted.add(PlanObstacle.TARGET_EVICTED);
-        }
+    }
+
+    Set<Harm> accepted() {
+        Set<Harm> accepted = ofMoves.accepted();
         if (stopWrites) {
-            accepted.add(PlanObstacle.WRITES_STOP);
+            accepted.add(Harm.STOP_WRITES);
+        }
+        if (loseWrites) {
+            accepted.add(Harm.LOSE_WRITES);
         }
         return accepted;
     }
 
     /** Names the option that accepts the risk behind a refusal; empty if there is none. */
     static String hint(RefusedException refused) {
-        return switch (refused.reason().what()) {
-            case PlanObstacle.KEY_STALLS -> " Nothing was changed; --big-keys moves it all the same.";
-            case PlanObstacle.TARGET_EVICTS, PlanObstacle.TARGET_FILLS, PlanObstacle.IMPORT_EVICTS ->
-                " Nothing was changed; --evict moves them all the same.";
-            case PlanObstacle.SERVER_FORGOTTEN ->
-                " Nothing was changed; if it is gone for good, run sentinel reset --forget-servers.";
-            default -> "";
-        };
+        return Harm.behind(refused.reason()).map(RiskOptions::hint).orElse("");
+    }
+
+    static String hint(Harm harm) {
+        return " Nothing was changed; "
+                + switch (harm) {
+                    case STOP_WRITES -> "--stop-writes does it all the same.";
+                    case LOSE_WRITES -> "--lose-writes does it all the same.";
+                    case EVICT -> "--evict does it all the same.";
+                    case BIG_KEYS -> "--big-keys moves it all the same.";
+                    case FORGET_SERVERS -> "if it is gone for good, run sentinel reset --forget-servers.";
+                };
     }
 }

@@ -17,6 +17,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.NodeAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -158,7 +159,7 @@ public abstract class SentinelCommand extends OperationCommand {
         @Option(
                 names = "--forget-servers",
                 description =
-                        "With --yes, also forget servers that are down and would start again as masters. Use it if they are gone for good.")
+                        "Also forget servers that are down and would start again as masters. Use it if they are gone for good.")
         private boolean forgetsServers;
 
         @Override
@@ -167,10 +168,10 @@ public abstract class SentinelCommand extends OperationCommand {
         }
 
         @Override
-        protected Set<PlanObstacle> accepted() {
-            Set<PlanObstacle> accepted = super.accepted();
+        protected Set<Harm> accepted() {
+            Set<Harm> accepted = super.accepted();
             if (forgetsServers) {
-                accepted.add(PlanObstacle.SERVER_FORGOTTEN);
+                accepted.add(Harm.FORGET_SERVERS);
             }
             return accepted;
         }

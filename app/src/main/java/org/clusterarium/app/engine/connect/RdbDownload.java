@@ -4,15 +4,31 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Downloads an RDB snapshot from a server with SYNC, as {@code redis-cli --rdb} does. The file is either preceded by its length or ends with an EOF mark. Blocks. */
 public final class RdbDownload {
     /** Without it, Valkey 9 streams an older format, and ends the transfer at a hash whose fields expire. Redis refuses the option. */
     public static final NodeCommand ANNOUNCE_VERSION = NodeCommand.of("REPLCONF", "version", "9.0.0");
+
+    /** The option without which a server writes an RDB file to its disk for each transfer. */
+    public static final String DISKLESS_SYNC = "repl-diskless-sync";
+
+    private static final List<String> SETTINGS =
+            List.of("save", DISKLESS_SYNC, "repl-diskless-load", "rdb-del-sync-files");
+    private static final List<NodeCommand> QUESTIONS = Stream.concat(
+                    Stream.of(NodeCommand.of("INFO")),
+                    SETTINGS.stream().map(name -> NodeCommand.of("CONFIG", "GET", name)))
+            .toList();
 
     /** Maximum time between two bytes. A server that is still writing the file sends empty lines as keep-alives. */
     private static final int SILENCE_MILLIS = 60_000;
@@ -40,13 +56,27 @@ public final class RdbDownload {
      * Requests the snapshot and writes it to the sink. Returns its size in bytes.
      *
      * @param largeBytes used memory from which a diskless transfer is offered
+     * @throws RefusedException if the transfer would leave a dump on a server without persistence
      */
     long downloadTo(OutputStream sink, long largeBytes) throws IOException {
         socket.timeout(SILENCE_MILLIS);
         // ask for the file only. Servers before 7.0 refuse this and also send the replication stream, which is not read
         socket.ask(NodeCommand.of("REPLCONF", "rdb-only", "1"));
-        InfoReply memory = InfoReply.of(socket.ask(NodeCommand.of("INFO", "memory")));
-        if (memory.number("used_memory").orElse(0) >= largeBytes || !savesSnapshots()) {
+        socket.write(QUESTIONS);
+        InfoReply info = InfoReply.of(socket.reply());
+        Map<String, String> settings = new HashMap<>();
+        for (String name : SETTINGS) {
+            socket.reply().items().stream()
+                    .skip(1)
+                    .flatMap(value -> value.text().stream())
+                    .findFirst()
+                    .ifPresent(value -> settings.put(name, value));
+        }
+        if (leavesDump(info, settings)) {
+            throw new RefusedException(PlanObstacle.DUMP_WOULD_STAY, node.hostAndPort());
+        }
+        boolean savesSnapshots = !settings.getOrDefault("save", "").isEmpty();
+        if (info.number("used_memory").orElse(0) >= largeBytes || !savesSnapshots) {
             socket.ask(NodeCommand.of("REPLCONF", "capa", "eof"));
             socket.ask(ANNOUNCE_VERSION);
         }
@@ -54,12 +84,16 @@ public final class RdbDownload {
         return receive(sink);
     }
 
-    /** A server without snapshots would never replace the file of a transfer, and would load its old keys at the next start. False if it does not tell. */
-    private boolean savesSnapshots() throws IOException {
-        return socket.ask(NodeCommand.of("CONFIG", "GET", "save")).items().stream()
-                .skip(1)
-                .flatMap(value -> value.text().stream())
-                .anyMatch(rules -> !rules.isEmpty());
+    /** Whether the server would write a file for the transfer, never replace it, and load its old keys at the next start. */
+    private static boolean leavesDump(InfoReply info, Map<String, String> settings) {
+        // a replica has such a file from its own sync
+        boolean hasDump = info.text("role").equals(Optional.of("slave"))
+                && settings.getOrDefault("repl-diskless-load", "disabled").equals("disabled");
+        return "".equals(settings.get("save"))
+                && "no".equals(settings.get(DISKLESS_SYNC))
+                && !"yes".equals(settings.get("rdb-del-sync-files"))
+                && info.number("aof_enabled").orElse(0) == 0
+                && !hasDump;
     }
 
     /** Reads the RDB file that follows SYNC or PSYNC. Returns its size in bytes. */

@@ -33,7 +33,9 @@ final class BackupUsers {
 
     private static boolean hasRunWrites(Links links, NodeAddress master) {
         WriteCommands writes = new WriteCommands(links.commandTable(master));
-        return CommandStatistics.parse(master, links.tryAsk(master, NodeCommand.of("INFO", "commandstats"))).stream()
-                .anyMatch(count -> count.calls() > 0 && writes.contains(count.command()));
+        var counts = CommandStatistics.parse(master, links.tryAsk(master, NodeCommand.of("INFO", "commandstats")));
+        // a master that counts nothing, not even the commands of this program, may have run writes
+        return counts.isEmpty()
+                || counts.stream().anyMatch(count -> count.calls() > 0 && writes.contains(count.command()));
     }
 }

@@ -218,6 +218,18 @@ final class Links implements AutoCloseable {
         });
     }
 
+    /** Like {@link #change}, but as one transaction. */
+    void transact(NodeAddress server, List<NodeCommand> commands) {
+        connectionTo(server);
+        commands.forEach(command -> side.log(server, command));
+        List<NodeCommand> all = new ArrayList<>(commands);
+        all.addFirst(Transaction.MULTI);
+        all.add(Transaction.EXEC);
+        List<NodeReply> replies =
+                required(server, Transaction.EXEC, send(server, all).getLast()).items();
+        IntStream.range(0, replies.size()).forEach(i -> required(server, commands.get(i), replies.get(i)));
+    }
+
     /** Sends commands whose effect cannot be queried, and checks them with INFO commandstats. Returns a notice for each one that a server confirmed but did not count. */
     List<Notice> changeCounted(Collection<NodeAddress> servers, NodeCommand... commands) {
         Map<NodeAddress, List<NodeCommand>> question = each(servers, NodeCommand.of("INFO", "commandstats"));

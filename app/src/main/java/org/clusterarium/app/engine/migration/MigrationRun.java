@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class MigrationRun implements Migration {
     private static final int MAX_SWITCH_TRIES = 20;
     private static final int MAX_SCANS_WITH_CHANGES = 3;
+    private static final int MAX_TRIES_WITH_SERVER_RISKS = 2;
     private static final long BETWEEN_TRIES_MILLIS = 2_000;
     private static final long CONNECT_MILLIS = 200;
 
@@ -65,24 +66,6 @@ public final class MigrationRun implements Migration {
     private Optional<String> movedMaster = Optional.empty();
 
     private List<NodeAddress> usedMasters = List.of();
-
-    /** A switch that the user has asked for. */
-    private static final class SwitchRequest {
-        private final String redirect;
-        private final boolean areWritesStopped;
-        private final CompletableFuture<Void> done = new CompletableFuture<>();
-
-        /** Counts the transient failures, and in scan mode also the requested comparisons. */
-        private int tries;
-
-        private int targetChanges;
-        private long notBeforeMillis = Pace.millis();
-
-        SwitchRequest(String redirect, boolean areWritesStopped) {
-            this.redirect = redirect;
-            this.areWritesStopped = areWritesStopped;
-        }
-    }
 
     MigrationRun(
             MigrationFolder folder,
@@ -120,6 +103,7 @@ public final class MigrationRun implements Migration {
                     switchIfDue(Objects.requireNonNull(direction));
                     followMaster();
                     from.retryOpen();
+                    to.watchFiles().forEach(progress::note);
                     // a server that returns after the switch is made read-only later
                     progress.renew(
                             Kind.STILL_READ_ONLY,
@@ -134,6 +118,7 @@ public final class MigrationRun implements Migration {
                 noteMovedMaster(from.side().movedMaster());
             } finally {
                 Optional.ofNullable(direction).ifPresent(Direction::close);
+                to.leave().forEach(progress::note);
                 from.close();
                 to.close();
             }
@@ -185,6 +170,9 @@ public final class MigrationRun implements Migration {
                 pendingSwitch.set(null);
                 wanted.done.completeExceptionally(
                         new MigrationException(Kind.STILL_WRITTEN, to.side().name()));
+            } else if (e.notice().kind().isOfServers() && ++wanted.serverRisks < MAX_TRIES_WITH_SERVER_RISKS) {
+                // a server is also silent for a moment after a failover
+                wanted.notBeforeMillis = Pace.millis() + BETWEEN_TRIES_MILLIS;
             } else if (e.isTransient()
                     && folder.record().switches() == switchesBefore
                     && ++wanted.tries < MAX_SWITCH_TRIES) {
@@ -207,7 +195,7 @@ public final class MigrationRun implements Migration {
     private boolean checkReadyToSwitch(Direction current, SwitchRequest wanted) {
         if (!current.streams.isScanning()) {
             return true;
-        } else if (!wanted.areWritesStopped) {
+        } else if (!wanted.areWritesStopped()) {
             throw new MigrationException(Kind.WRITES_NOT_STOPPED, from.side().name(), "PSYNC");
         } else if (wanted.tries > 0 && current.comparison.lastChanges() == 0) {
             return true;
@@ -231,7 +219,7 @@ public final class MigrationRun implements Migration {
         MigrationPreview now =
                 MigrationPreview.of(InventoryReader.of(from.side()), InventoryReader.of(to.side()), true);
         Optional<Notice> risk = now.switchRisk();
-        if (risk.isPresent() && !wanted.areWritesStopped) {
+        if (risk.isPresent() && !wanted.areWritesStopped()) {
             throw new MigrationException(risk.get());
         }
         now.notices().stream()
@@ -245,7 +233,7 @@ public final class MigrationRun implements Migration {
         // before the pause, because a dead seed takes seconds to ask
         Optional<String> moved = to.side().movedMaster();
         long beganMicros = WallClock.micros();
-        change.run(wanted.redirect, hasWayBack && now.to().refusedReplication().isEmpty());
+        change.run(wanted.redirect, hasWayBack && now.to().refusedReplication().isEmpty(), wanted.accepted);
         recordSwitch(beganMicros);
         reportSwitchChecks(current, now);
         change.missedServers().ifPresent(progress::note);
@@ -333,6 +321,7 @@ public final class MigrationRun implements Migration {
             progress.withdraw(Set.of(
                     Kind.MASTER_MOVED,
                     Kind.SOURCE_CHECKED,
+                    Kind.CLOSE_FOR_GOOD,
                     Kind.SOURCE_STOPPED,
                     Kind.STILL_WRITABLE,
                     Kind.SERVERS_MISSED,
@@ -351,6 +340,9 @@ public final class MigrationRun implements Migration {
                         ? Kind.STILL_WRITABLE
                         : now.from().writeStop().usesRights() ? Kind.SOURCE_CHECKED : Kind.SOURCE_STOPPED,
                 now.from().name()));
+        if (now.from().writeStop().usesRights()) {
+            progress.note(Notice.of(Kind.CLOSE_FOR_GOOD, now.from().name()));
+        }
         from.stillClosed().ifPresent(progress::note);
     }
 
@@ -471,13 +463,13 @@ public final class MigrationRun implements Migration {
     }
 
     @Override
-    public CompletionStage<Void> switchOver(String redirect, boolean areWritesStopped) {
+    public CompletionStage<Void> switchOver(String redirect, Set<Kind> risks) {
         Optional<String> missing = SystemCommands.missingScript(redirect);
         if (missing.isPresent()) {
             return CompletableFuture.failedStage(new MigrationException(Kind.REDIRECT_MISSING, missing.get()));
         }
-        SwitchRequest wanted = Objects.requireNonNull(pendingSwitch.updateAndGet(
-                open -> open == null ? new SwitchRequest(redirect, areWritesStopped) : open));
+        SwitchRequest wanted = Objects.requireNonNull(
+                pendingSwitch.updateAndGet(open -> open == null ? new SwitchRequest(redirect, risks) : open));
         return wanted.done.applyToEither(
                 ended.thenRun(() -> {
                     throw new CancellationException();

@@ -26,7 +26,12 @@ import org.clusterarium.model.topology.HashSlot;
 /** Previews, starts and finishes the migration between two deployments. All methods block, and throw a {@link MigrationException} on failure. */
 public final class MigrationService {
     /** Risks whose acceptance is valid for one start only, and is not saved. */
-    static final Set<Kind> ACCEPTED_ONCE = Set.of(Kind.TARGET_NOT_EMPTY, Kind.SOURCE_EMPTY, Kind.WRITES_NOT_STOPPED);
+    static final Set<Kind> ACCEPTED_ONCE = Set.of(
+            Kind.TARGET_NOT_EMPTY,
+            Kind.SOURCE_EMPTY,
+            Kind.WRITES_NOT_STOPPED,
+            Kind.SOURCE_SILENT,
+            Kind.REPLICA_LACKS_KEYS);
 
     private static final long REOPEN_MILLIS = 5_000;
 
@@ -116,8 +121,10 @@ public final class MigrationService {
             }
         }
         from.requireSoleMaster();
-        MigrationPreview preview =
-                MigrationPreview.of(InventoryReader.of(from), InventoryReader.of(to), earlier.isPresent());
+        MigrationPreview preview = MigrationPreview.of(
+                        InventoryReader.of(from), InventoryReader.of(to), earlier.isPresent())
+                .withServerRisks(Stream.concat(Switch.sourceRisk(from).stream(), Switch.replicaRisks(to).stream())
+                        .toList());
         boolean wasClosed = earlier.filter(
                         record -> !record.closedAt(record.to().name()).isEmpty())
                 .isPresent();
@@ -222,6 +229,7 @@ public final class MigrationService {
             if (reopens && switches > 0) {
                 notes.addAll(oldSide.updateFiles());
             }
+            notes.addAll(oldSide.leave());
             activeSide.stillClosed().ifPresent(notes::add);
             oldSide.stillClosed().ifPresent(notes::add);
             folder.delete().ifPresent(notes::add);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.app.engine.connect.DirectSocket;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -71,13 +72,19 @@ final class Switch {
      * Switches, and returns when the record names the target as the deployment in use.
      *
      * @param canFollow whether the target accepts replicas
+     * @param accepted the risks that the user has accepted for this switch
      * @throws MigrationException if it has not switched
      */
-    void run(String redirect, boolean canFollow) {
+    void run(String redirect, boolean canFollow, Set<Kind> accepted) {
+        requireAccepted(replicaRisks(target.side()), accepted);
         source.links().close();
         target.links().close();
         Layout from = source.side().completeLayout();
         missedServers = source.side().missedServers();
+        // a server that returns takes no writes from applications that the user has stopped
+        if (!accepted.contains(Kind.WRITES_NOT_STOPPED) || stopsWrites) {
+            requireAccepted(sourceRisk(source.side()).stream().toList(), accepted);
+        }
         direction.requireSameTarget();
         if (canFollow) {
             direction.target.layout().addresses().forEach(this::createBacklog);
@@ -103,6 +110,28 @@ final class Switch {
             throw e;
         } finally {
             direction.progress.hurry(false);
+        }
+    }
+
+    /** Names the servers that were silent at the last poll. A switch cannot make them read-only. */
+    static Optional<Notice> sourceRisk(Side source) {
+        return source.missedServers().map(missed -> new Notice(Kind.SOURCE_SILENT, missed.facts()));
+    }
+
+    /** Names the replicas that may lack keys. A failover to one of them would lose those keys. Blocks. */
+    static List<Notice> replicaRisks(Side target) {
+        return target.replicaWarnings().stream()
+                .map(warning -> new Notice(
+                        warning.kind() == Kind.REPLICA_REFUSED ? Kind.REPLICA_LACKS_KEYS : Kind.REPLICA_UNCHECKED,
+                        warning.facts()))
+                .toList();
+    }
+
+    private static void requireAccepted(List<Notice> risks, Set<Kind> accepted) {
+        for (Notice risk : risks) {
+            if (!accepted.contains(risk.kind().acceptedAs())) {
+                throw new MigrationException(risk);
+            }
         }
     }
 

@@ -43,6 +43,8 @@ final class WriteAccess implements AutoCloseable {
     private final Links links;
     private final String password = UUID.randomUUID().toString();
     private long triedMillis = Pace.millis();
+    private long watchedMillis = Pace.millis();
+    private final RightsFiles files;
     private boolean hasOutdatedFiles;
     /** Rules for the commands of modules that write, but are not in the category @write. */
     private String uncategorised = "";
@@ -55,6 +57,7 @@ final class WriteAccess implements AutoCloseable {
         this.name = name;
         this.folder = folder;
         this.links = new Links(side, "INFO");
+        this.files = new RightsFiles(links);
     }
 
     Side side() {
@@ -239,10 +242,47 @@ final class WriteAccess implements AutoCloseable {
     /** Lets the writable servers replace read-only rights in their files. Call it after {@link #deleteUser}, so that they do not save that user. */
     List<Notice> updateFiles() {
         hasOutdatedFiles = false;
-        return new RightsFiles(links)
-                .save(side.lastLayout().servers().stream()
-                        .filter(server -> savedRightsAt(server).findAny().isEmpty())
-                        .toList());
+        return files.save(side.lastLayout().servers().stream()
+                .filter(server -> savedRightsAt(server).findAny().isEmpty())
+                .toList());
+    }
+
+    /** Takes read-only rights out of the files in which they would cost keys. Looks at most once a second. */
+    List<Notice> watchFiles() {
+        if (Pace.millis() - watchedMillis < RETRY_MILLIS) {
+            return List.of();
+        }
+        List<Notice> notes = keepFilesWritable(false);
+        watchedMillis = Pace.millis();
+        return notes;
+    }
+
+    /** Prepares a read-only deployment for the time in which no migration watches its files. Call it after the last write. */
+    List<Notice> leave() {
+        return keepFilesWritable(true);
+    }
+
+    private List<Notice> keepFilesWritable(boolean isLastTime) {
+        List<Notice> notes = new ArrayList<>();
+        for (NodeAddress server : side.lastLayout().servers()) {
+            Map<String, String> previous =
+                    savedRightsAt(server).collect(Collectors.toMap(Rights::user, Rights::commands));
+            try {
+                if (!previous.isEmpty() && files.wouldSkipTransactions(server)) {
+                    files.replaceIfSaved(server, previous).ifPresent(notes::add);
+                    if (isLastTime) {
+                        files.dropTransactions(server);
+                    }
+                }
+            } catch (MigrationException e) {
+                LoggerFactory.getLogger(WriteAccess.class)
+                        .debug("{} may have saved its rights", server.hostAndPort(), e);
+                if (isLastTime) {
+                    notes.add(Notice.of(Notice.Kind.SAVED_RIGHTS, server.hostAndPort()));
+                }
+            }
+        }
+        return notes;
     }
 
     /**
@@ -327,7 +367,7 @@ final class WriteAccess implements AutoCloseable {
         links.change(commands);
     }
 
-    private static NodeCommand setUser(String user, String rules) {
+    static NodeCommand setUser(String user, String rules) {
         return NodeCommand.of(Stream.concat(Stream.of("ACL", "SETUSER", user), Stream.of(rules.split(" ")))
                 .toArray());
     }

@@ -3,7 +3,7 @@ package org.clusterarium.app.engine.operation;
 import java.util.Set;
 import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param move how slots are moved
  * @param openSlots maximum number of slots of a step that are open at once, at least 1
  * @param relayed masters whose keys this operation may have copied before it marked their slots, and that have stayed masters since
- * @param accepted the risks from {@link #ACCEPTABLE_RISKS} that the user has seen and accepted
+ * @param accepted what the user has accepted with an option or a check box
  * @param keepsTarget whether the target's value wins if both ends of a half-moved slot, or of an import, have a key
  * @param method whether slots move key by key, or by atomic migration
  */
@@ -20,26 +20,27 @@ public record RunnerOptions(
         MoveOptions move,
         int openSlots,
         Set<NodeId> relayed,
-        Set<PlanObstacle> accepted,
+        Set<Harm> accepted,
         boolean keepsTarget,
         MoveMethod method) {
 
-    /** Risks the user can accept: a key blocks its master for longer than the node timeout, a target evicts keys, or Sentinels forget a server. */
-    public static final Set<PlanObstacle> ACCEPTABLE_RISKS =
-            Set.of(PlanObstacle.KEY_STALLS, PlanObstacle.TARGET_EVICTS, PlanObstacle.SERVER_FORGOTTEN);
-
-    /** The options of the window, which shows all risks before it begins. */
+    /** The options of a user who has accepted no harm. */
     public static final RunnerOptions DEFAULT = new RunnerOptions(
-            new MoveOptions(1, false, 8, false), 64, Set.of(), ACCEPTABLE_RISKS, false, MoveMethod.KEY_BY_KEY);
+            new MoveOptions(1, false, 8, false), 64, Set.of(), Set.of(), false, MoveMethod.KEY_BY_KEY);
 
     /** Returns a copy with other options for moves. */
     public RunnerOptions withMove(MoveOptions other) {
         return new RunnerOptions(other, openSlots, relayed, accepted, keepsTarget, method);
     }
 
-    /** Returns a copy with another number of open slots and other {@link #accepted} risks. */
-    public RunnerOptions with(int open, Set<PlanObstacle> harm) {
-        return new RunnerOptions(move, open, relayed, harm, keepsTarget, method);
+    /** Returns a copy with another number of open slots. */
+    public RunnerOptions withOpenSlots(int open) {
+        return new RunnerOptions(move, open, relayed, accepted, keepsTarget, method);
+    }
+
+    /** Returns a copy with other {@link #accepted} harms. */
+    public RunnerOptions accepting(Set<Harm> harms) {
+        return new RunnerOptions(move, openSlots, relayed, harms, keepsTarget, method);
     }
 
     /** Returns a copy that continues an operation which has copied keys from these masters. */

@@ -19,7 +19,6 @@ import org.clusterarium.model.operation.MoveConcurrency;
 import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.parse.KnownDefect;
-import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion.Product;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan;
@@ -226,11 +225,14 @@ public final class ServerCapabilities {
         return of(node).evicts();
     }
 
-    /** Whether the node was already near its {@code maxmemory}, as a cache usually is. */
-    public boolean isNearlyFull(NodeId node) {
-        ServerFeatures server = of(node);
-        return server.roomBytes() < Long.MAX_VALUE
-                && NodeInfo.isNearlyFull(server.usedBytes(), server.usedBytes() + server.roomBytes());
+    /** @throws RefusedException if a server hides the memory by which {@link #targetsThatMayFill} decides */
+    public void requireKnownMemory(SlotMove move) {
+        boolean hasLimit = of(move.target()).roomBytes() < Long.MAX_VALUE;
+        for (NodeId node : hasLimit ? List.of(move.source()) : List.of(move.target())) {
+            if (of(node).usedBytes() == 0) {
+                throw new RefusedException(PlanObstacle.MEMORY_UNKNOWN, node);
+            }
+        }
     }
 
     /** Targets that have no room for all that their sources hold. */

@@ -117,6 +117,22 @@ class LossAtTargetTest {
     }
 
     @Test
+    void aResumedMoveNeedsConsentToEvictionsToo() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-node-timeout", "15000")) {
+            fillWithSetsThatGrow(cluster);
+            assertThat(reshard(cluster, "--slot-ranges 0-9"))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.execute("cluster", "resume", address(cluster, 0)))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.said()).contains("[STOPPED]", "has evicted keys");
+        }
+    }
+
+    @Test
     void aMoveGoesOnIfEvictionsAreAccepted() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-node-timeout", "15000")) {
             fillWithSetsThatGrow(cluster);

@@ -113,7 +113,14 @@ class MigrateJobTest {
             NodeAddress replica = source.all().getLast();
             source.server(replica).kill();
 
-            done(source, target, "--yes --switch");
+            refused(
+                    source,
+                    target,
+                    "--yes --switch",
+                    "do not answer: " + replica.hostAndPort(),
+                    "--skip-silent-servers");
+            source.run("SET open 1");
+            done(source, target, "--yes --resume --switch --skip-silent-servers");
 
             assertThat(commands.said())
                     .contains("did not reach these servers: " + replica.hostAndPort() + ".")
@@ -129,7 +136,7 @@ class MigrateJobTest {
             running.awaitFollowing();
             source.server(source.all().getLast()).kill();
 
-            running.switchOver();
+            running.switchOver(Notice.Kind.SOURCE_SILENT);
 
             assertThat(running.notes()).contains(Notice.Kind.SERVERS_MISSED);
         }
@@ -147,7 +154,14 @@ class MigrateJobTest {
                                     source.at(source.seed(), "SENTINEL", "REPLICAS", TestDeployment.MASTER_NAME))
                             .contains("s_down"));
 
-            done(source, target, "--yes --switch");
+            refused(
+                    source,
+                    target,
+                    "--yes --switch",
+                    "do not answer: " + replica.hostAndPort(),
+                    "--skip-silent-servers");
+            source.run("SET open 1");
+            done(source, target, "--yes --resume --switch --skip-silent-servers");
 
             assertThat(commands.said())
                     .contains("did not reach these servers: " + replica.hostAndPort() + ".")

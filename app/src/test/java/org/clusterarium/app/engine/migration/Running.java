@@ -89,8 +89,9 @@ final class Running implements AutoCloseable {
         return status().trouble().orElseThrow().kind();
     }
 
-    void switchOver() {
-        CompletableFuture<Void> done = migration.switchOver("", false).toCompletableFuture();
+    void switchOver(Kind... accepted) {
+        CompletableFuture<Void> done =
+                migration.switchOver("", Set.of(accepted)).toCompletableFuture();
         Await.until(() -> "switched: " + status(), done::isDone);
         done.join();
     }

@@ -34,6 +34,7 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -112,8 +113,17 @@ public final class BackupFiles {
         return files("redis-node-*.rdb" + STAGED);
     }
 
+    /** The data files that a backup of this deployment replaces. Outside a cluster, a folder can also hold the files of other deployments. */
+    List<Path> dataOf(ClusterTopology topology) throws IOException {
+        return topology.has(Capability.SLOTS)
+                ? files("redis-node-*.rdb").stream()
+                        .filter(BackupFiles::isOfCluster)
+                        .toList()
+                : filesOf(topology.byId().keySet());
+    }
+
     /** The data files of these servers or shards, by the ids of their masters at the time of the backup. */
-    List<Path> filesOf(Collection<NodeId> masters) throws IOException {
+    private List<Path> filesOf(Collection<NodeId> masters) throws IOException {
         List<Path> found = new ArrayList<>();
         for (NodeId master : masters) {
             found.addAll(files("redis-node-*-" + master.value() + ".rdb"));

@@ -99,6 +99,11 @@ public final class BackupScan {
         return withoutModules ? found.keys : found.modules.values().stream().reduce(found.keys, Long::sum);
     }
 
+    /** The keys of a file that have not expired by now, indexed by slot. */
+    static long[] unexpiredKeysBySlot(Path file) throws IOException {
+        return Shard.read(new BackupFiles.Shard(file, SlotSet.ALL), System.currentTimeMillis()).keysBySlot;
+    }
+
     private void add(Shard shard) {
         for (int version = 0; version < shard.versions.length; version++) {
             if (shard.versions[version] > 0) {
@@ -128,6 +133,7 @@ public final class BackupScan {
         private final String[] examples = new String[MAX_VERSIONS];
         private final Map<String, Long> modules = new TreeMap<>();
         private final long[] bytes = new long[HashSlot.COUNT];
+        private final long[] keysBySlot = new long[HashSlot.COUNT];
         private long keys;
         private long expired;
         private long memoryBytes;
@@ -167,6 +173,7 @@ public final class BackupScan {
                 expired++;
                 return;
             }
+            keysBySlot[slot]++;
             bytes[slot] += file.key().length + file.valueBytes();
             databases = Math.max(databases, file.database() + 1);
             @Nullable String module = file.module();

@@ -19,7 +19,7 @@ final class ImportRoom {
     /**
      * Expects that keys are spread evenly over the slots. Blocks.
      *
-     * @throws RefusedException naming a master that would evict keys
+     * @throws RefusedException naming a master that would evict keys, or a server that hides the memory which decides that
      */
     static void require(ClusterGateway gateway, PlanStep.ImportKeys step, ClusterTopology now) {
         InfoReply source = InfoReply.of(gateway.ask(step.source(), INFO));
@@ -33,9 +33,15 @@ final class ImportRoom {
             long room = Math.max(0, limit - own.number("used_memory").orElse(0));
             long arriving =
                     Math.round(dataBytes * databaseShare * master.slots().size() / HashSlot.COUNT);
-            if (limit > 0
-                    && arriving > room
-                    && !own.text("maxmemory_policy").orElse("").equals("noeviction")) {
+            if (own.number("used_memory").isEmpty()) {
+                throw new RefusedException(PlanObstacle.MEMORY_UNKNOWN, master.id());
+            } else if (limit == 0 || own.text("maxmemory_policy").orElse("").equals("noeviction")) {
+                continue;
+            }
+            if (source.number("used_memory").isEmpty()) {
+                throw new RefusedException(
+                        PlanObstacle.MEMORY_UNKNOWN, step.source().hostAndPort());
+            } else if (arriving > room) {
                 throw new RefusedException(
                         PlanObstacle.IMPORT_EVICTS, master.id(), room >> 20, Math.max(1, arriving >> 20));
             }

@@ -35,6 +35,7 @@ import org.clusterarium.model.plan.Premises;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SoleSurvivor;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -72,7 +73,7 @@ public final class Preflight {
         SoleSurvivor survivor = new SoleSurvivor(plan, now, node -> stateOf(servers.gateway(), plan, now, node));
         plan.steps().forEach(survivor::requireUnharmed);
         if (plan.steps().stream().anyMatch(PlanStep.OfSentinels.class::isInstance)
-                && !options.accepted().contains(PlanObstacle.SERVER_FORGOTTEN)) {
+                && !options.accepted().contains(Harm.FORGET_SERVERS)) {
             SentinelGuard.requireNothingForgotten(servers.gateway(), plan);
         }
         StepContext context = StepContext.ask(servers, plan, now, options);
@@ -86,20 +87,31 @@ public final class Preflight {
                                     .toList())
                     .requireEmpty();
         }
-        for (PlanStep step : plan.steps()) {
-            if (step instanceof PlanStep.ImportKeys keys && !options.accepted().contains(PlanObstacle.IMPORT_EVICTS)) {
-                ImportRoom.require(servers.gateway(), keys, now);
-            }
-        }
-        Set<NodeId> tightTargets = context.capabilities().targetsThatMayFill(plan);
-        if (!tightTargets.isEmpty() && !options.accepted().contains(PlanObstacle.TARGET_EVICTS)) {
-            MoveRisks.requireRoom(context, tightTargets);
+        if (!options.accepted().contains(Harm.EVICT)) {
+            requireRoom(context, now);
         }
         boolean mayStall = plan.moves().stream().map(SlotMove::source).anyMatch(context.capabilities()::mayStall);
-        if (mayStall && !options.accepted().contains(PlanObstacle.KEY_STALLS)) {
+        if (mayStall && !options.accepted().contains(Harm.BIG_KEYS)) {
             MoveRisks.requireNoStall(context);
         }
         return context;
+    }
+
+    private static void requireRoom(StepContext context, ClusterTopology now) {
+        Plan plan = context.plan();
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.ImportKeys keys) {
+                ImportRoom.require(context.gateway(), keys, now);
+            }
+        }
+        // slots that stay open are the greater danger
+        if (plan.kind() != PlanKind.FIX && plan.kind() != PlanKind.UNDO) {
+            plan.moves().forEach(context.capabilities()::requireKnownMemory);
+        }
+        Set<NodeId> tightTargets = context.capabilities().targetsThatMayFill(plan);
+        if (!tightTargets.isEmpty()) {
+            MoveRisks.requireRoom(context, tightTargets);
+        }
     }
 
     /**

@@ -118,6 +118,11 @@ final class SentinelGuard {
         for (PlanStep step : plan.steps()) {
             if (step instanceof SentinelStep.Reset reset) {
                 NodeReply replicas = gateway.ask(reset.sentinel(), NodeCommand.of("SENTINEL", "SLAVES", reset.name()));
+                if (replicas.isUnknownCommand()
+                        || replicas instanceof NodeReply.Error error && error.forbidsCommand()) {
+                    throw new RefusedException(
+                            PlanObstacle.SERVERS_UNLISTED, reset.sentinel().hostAndPort());
+                }
                 List<String> lost = namedMaster(gateway, reset.sentinel(), reset.name()).stream()
                         .flatMap(present -> SentinelReplyParser.replicas(replicas).stream()
                                 .filter(replica -> replica.mayReturnAsMaster(present)))

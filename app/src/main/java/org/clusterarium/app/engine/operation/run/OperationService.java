@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -103,9 +105,11 @@ public final class OperationService implements SessionWork {
     }
 
     @Override
-    public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace, MoveMethod method) {
+    public CompletionStage<OperationProgress> start(
+            Plan plan, OperationPace pace, MoveMethod method, Set<Harm> accepted) {
+        RunnerOptions chosen = RunnerOptions.DEFAULT.withMethod(method).accepting(accepted);
         return tasks.submit(() -> abandonFailed(plan))
-                .thenCompose(next -> startExclusively(() -> startNext(next, pace, method)));
+                .thenCompose(next -> startExclusively(() -> startNext(next, pace, chosen)));
     }
 
     /** Abandons a failed operation, as {@link #abandon} does, if the next plan passes the preflight checks. */
@@ -131,13 +135,13 @@ public final class OperationService implements SessionWork {
         return next;
     }
 
-    private OperationProgress startNext(Plan plan, OperationPace pace, MoveMethod method) throws IOException {
+    private OperationProgress startNext(Plan plan, OperationPace pace, RunnerOptions chosen) throws IOException {
         // before the lock, because the journal tells more about an operation of this computer
         journals.requireNoUnfinished(plan.madeFor().nodes()::contains, plan.kind());
-        return locks.launch(plan, lock -> startNext(plan, pace, method, lock));
+        return locks.launch(plan, lock -> startNext(plan, pace, chosen, lock));
     }
 
-    private OperationProgress startNext(Plan plan, OperationPace pace, MoveMethod method, ClusterLock lock)
+    private OperationProgress startNext(Plan plan, OperationPace pace, RunnerOptions chosen, ClusterLock lock)
             throws IOException {
         List<NodeView> views = inspection.views();
         ClusterTopology now = MergedView.of(views);
@@ -149,10 +153,8 @@ public final class OperationService implements SessionWork {
             new BackupFiles(context.backups()).setAside();
         }
         RunnerOptions options = currentRun()
-                .map(last -> new UnfinishedWork(context.gateway(), last.state(), now)
-                        .optionsFor(plan, RunnerOptions.DEFAULT))
-                .orElse(RunnerOptions.DEFAULT)
-                .withMethod(method);
+                .map(last -> new UnfinishedWork(context.gateway(), last.state(), now).optionsFor(plan, chosen))
+                .orElse(chosen);
         List<Reason> doubts = currentRun()
                 .filter(last -> plan.kind() == PlanKind.UNDO && !plan.moves().isEmpty())
                 .map(last -> last.state().phase() == OperationPhase.CANCELLED

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.clusterarium.app.engine.connect.RdbDownload;
 import org.clusterarium.app.engine.operation.backup.BackupFiles;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
@@ -54,6 +55,28 @@ final class BackupStep {
 
         @Override
         public void run(StepIo io) {
+            try {
+                save(io);
+            } catch (RefusedException refused) {
+                if (refused.reason().what() != PlanObstacle.DUMP_WOULD_STAY) {
+                    throw refused;
+                }
+                TemporarySetting diskless = new TemporarySetting(step.node(), RdbDownload.DISKLESS_SYNC);
+                try {
+                    diskless.set(io, "yes");
+                } catch (RefusedException denied) {
+                    refused.addSuppressed(denied);
+                    throw refused;
+                }
+                try {
+                    save(io);
+                } finally {
+                    diskless.set(io, "no");
+                }
+            }
+        }
+
+        private void save(StepIo io) {
             StepContext context = io.context();
             NodeAddress read = context.addressOf(step.node());
             NodeAddress master = context.addressOf(step.master());

@@ -33,6 +33,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -228,7 +229,7 @@ final class MigrateSlotsStep implements Step {
     /** How many slots may be open at a time.  */
     private int openSlots() {
         boolean isTight = capabilities.evicts(move.target())
-                && !options.accepted().contains(PlanObstacle.TARGET_EVICTED)
+                && !options.accepted().contains(Harm.EVICT)
                 && capabilities.targetsThatMayFill(context.plan()).contains(move.target());
         int wanted = isTight ? Math.min(OPEN_AT_TIGHT_TARGET, options.openSlots()) : options.openSlots();
         return capabilities.openSlots(move, wanted, context.now());
@@ -249,7 +250,7 @@ final class MigrateSlotsStep implements Step {
                         move.slots(),
                         capabilities.mayStall(move.source()) ? MAX_WEIGHED : MAX_WEIGHED_IF_NO_STALL);
         weights.stalling(capabilities.nodeTimeoutMillis(move.source()))
-                .filter(key -> !options.accepted().contains(PlanObstacle.KEY_STALLS))
+                .filter(key -> !options.accepted().contains(Harm.BIG_KEYS))
                 .ifPresent(key -> {
                     throw new RefusedException(PlanObstacle.KEY_STALLS, key.facts(move.source()));
                 });

@@ -35,8 +35,8 @@ import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -95,7 +95,7 @@ public final class StepContext {
         // the checks wait in threads of their own
         ServerReader reader = new ServerReader(hangs, routes, StepTime.REAL);
         targets = new TargetWatch(
-                reader, this::replicasOf, behind, options.accepted().contains(PlanObstacle.TARGET_EVICTED));
+                reader, this::replicasOf, behind, options.accepted().contains(Harm.EVICT));
     }
 
     /** Asks the servers what they can do for a whole plan. Blocks, and fails as {@link ServerCapabilities#ask}. */
@@ -204,13 +204,9 @@ public final class StepContext {
         return arrivals.computeIfAbsent(target, first -> new ArrayList<>());
     }
 
-    /** Checks a target for evictions. If the user accepted them in the preview and the cache is nearly full, the move continues as unverified. Blocks; any thread. */
+    /** Checks a target for evictions. Blocks; any thread. */
     List<Verification> evictions(NodeId target) {
-        boolean isExpected =
-                options.accepted().contains(PlanObstacle.TARGET_EVICTS) && capabilities.isNearlyFull(target);
-        return targets.evictions(target).stream()
-                .map(loss -> isExpected ? new Verification(Verification.Outcome.UNVERIFIED, loss.what()) : loss)
-                .toList();
+        return targets.evictions(target).stream().toList();
     }
 
     /** Repeats a check of an earlier attempt, at the successor of its target if there is one. Blocks; any thread. */
