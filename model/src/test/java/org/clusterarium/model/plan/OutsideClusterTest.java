@@ -32,6 +32,7 @@ import org.clusterarium.model.plan.ClusterPicture.Watching;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
@@ -209,6 +210,21 @@ class OutsideClusterTest {
         assertThat(risks(PICTURE, UndoPlanner.undo(removal, after).plan()))
                 .first()
                 .isEqualTo(new Risk.OwnWritesDropped(id(5), MASTER));
+    }
+
+    @Test
+    void aMasterThatHidesItsKeysFollowsAnotherOnlyWithConsent() {
+        Plan plan = new Plan(
+                Plan.PlanKind.REPLICATE,
+                DeploymentIdentity.of(SERVERS),
+                List.of(),
+                List.of(new PlanStep.Replicate(MASTER, id(1))));
+        ClusterPicture hidden =
+                new ClusterPicture(SERVERS, Map.of(), Map.of(MASTER, ServerState.UNKNOWN), SlotFigures.UNKNOWN);
+
+        Risk risk = new Risk.UncountedKeysDropped(MASTER, id(1));
+        assertThat(risks(hidden, plan)).contains(risk);
+        assertThat(Harm.of(risk, plan, SERVERS)).contains(Harm.LOSE_WRITES);
     }
 
     @Test

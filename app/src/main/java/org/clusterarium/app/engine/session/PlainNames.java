@@ -11,7 +11,8 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Replaces node ids in a text with addresses, for display. Reasons store ids, because journals outlive addresses. */
 public final class PlainNames {
-    private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{40}\\b");
+    /** The id in the name of a backup file stays, so that the user finds the file. */
+    private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{40}\\b(?!\\.rdb)");
 
     private final Map<String, String> names = new TreeMap<>();
 

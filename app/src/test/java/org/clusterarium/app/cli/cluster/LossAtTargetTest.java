@@ -120,9 +120,11 @@ class LossAtTargetTest {
     void aResumedMoveNeedsConsentToEvictionsToo() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-node-timeout", "15000")) {
             fillWithSetsThatGrow(cluster);
+            cluster.send(1, "CONFIG", "SET", "maxmemory-policy", "noeviction");
             assertThat(reshard(cluster, "--slot-ranges 0-9"))
                     .as(commands.said())
                     .isOne();
+            cluster.send(1, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
 
             assertThat(commands.execute("cluster", "resume", address(cluster, 0)))
                     .as(commands.said())
@@ -162,7 +164,7 @@ class LossAtTargetTest {
                     .as(commands.said())
                     .isOne();
 
-            assertThat(commands.err()).contains("would delete other keys", "--evict");
+            assertThat(commands.err()).as(commands.said()).contains("would delete other keys", "--evict");
             assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
         }
     }

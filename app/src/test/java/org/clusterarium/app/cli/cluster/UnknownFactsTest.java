@@ -131,8 +131,7 @@ class UnknownFactsTest {
             refused(
                     commands.execute(
                             "cluster", "reshard", seed, "--to", address(cluster, 1), "--slot-ranges", "0-9", "--yes"),
-                    "does not report its memory",
-                    "--evict");
+                    "+info");
             refused(
                     commands.execute(
                             "cluster",

@@ -128,7 +128,7 @@ class MigrationChecksTest {
 
             migrate(
                     0,
-                    "OLD NEW --switch",
+                    "OLD NEW --switch --allow-incomplete-replicas",
                     "Done, not verified",
                     replica.address().hostAndPort() + " has refused");
 

@@ -103,6 +103,12 @@ class ServerCapabilitiesTest {
     }
 
     @Test
+    void aTargetThatReportsNoMemoryIsNotTakenForOneWithoutALimit() {
+        assertThatThrownBy(() -> ask(TroubleKind.NO_ANSWER, 0).requireKnownMemory(MOVE))
+                .hasMessageContaining(TARGET + " does not report its memory");
+    }
+
+    @Test
     void aServerThatWasBusyIsAskedAgain() {
         for (int silences = 0; silences <= 2; silences++) {
             ServerCapabilities capabilities = ask(TroubleKind.NO_ANSWER, silences);
