@@ -153,11 +153,10 @@ class LossAtTargetTest {
         }
     }
 
-    /** The plan estimates from all memory that the source uses. */
     @Test
     void aPlanThatPredictsEvictionsNeedsItsOwnOption() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
-            cluster.send(0, "SET", TAGS[0], "value");
+            cluster.send(0, "SETRANGE", TAGS[0], "3000000", "x");
             limitTarget(cluster, 500_000);
 
             assertThat(reshard(cluster, "--slot-ranges 0-5400"))

@@ -140,12 +140,32 @@ class UnknownFactsTest {
                             "--from",
                             source.address().hostAndPort(),
                             "--yes"),
-                    "does not report its memory",
-                    "--evict");
+                    "+info");
             refused(commands.execute("cluster", "set-config", seed, "maxmemory=1gb", "--yes"), "is unknown", "--evict");
 
             assertThat(cluster.send(0, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
             assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(0));
+        }
+    }
+
+    @Test
+    void aSourceThatHidesItsMemoryIsNotImportedIntoACache() {
+        try (TestDeployment cluster =
+                        TestDeployment.cluster(3, 0, "--maxmemory", "1gb", "--maxmemory-policy", "allkeys-lru");
+                RedisProcess source = RedisProcess.start()) {
+            source.send("SET", "a", "1");
+            source.send("ACL", "SETUSER", "default", "-info");
+
+            refused(
+                    commands.execute(
+                            "cluster",
+                            "import",
+                            address(cluster, 0),
+                            "--from",
+                            source.address().hostAndPort(),
+                            "--yes"),
+                    "does not report its memory",
+                    "--evict");
         }
     }
 
