@@ -164,8 +164,7 @@ class UnknownFactsTest {
                             "--from",
                             source.address().hostAndPort(),
                             "--yes"),
-                    "does not report its memory",
-                    "--evict");
+                    "does not report its details");
         }
     }
 
