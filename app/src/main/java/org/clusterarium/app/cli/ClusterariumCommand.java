@@ -55,7 +55,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * The command line. Exit codes: 0 ok, 1 the check or operation failed, 2 bad usage. Passwords are never arguments, because a process
+ * The command line. {@code docs/commands.md} lists its exit codes. Passwords are never arguments, because a process
  * list shows them.
  */
 @Command(

@@ -1,5 +1,6 @@
 package org.clusterarium.app.cli;
 
+import org.clusterarium.app.cli.base.Verdicts;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -68,13 +69,13 @@ public final class Main {
         }
     }
 
-    /** Returns the exit code: the status, but at least 1 if the output could not be written, for example to a full disk. */
+    /** Returns the exit code: the status, but no success if the output could not be written, for example to a full disk. */
     static int finalExitCode(int status, PrintStream out, PrintStream err) {
         if (!out.checkError() || isReaderGone()) {
             return status;
         }
         err.println("clusterarium: The output could not be written, or not all of it.");
-        return Math.max(status, 1);
+        return Verdicts.isOk(status) ? 1 : status;
     }
 
     /** Whether the next program of a pipe has closed it, as {@code head -1} does. That is not an error. */

@@ -142,7 +142,11 @@ final class RunningView extends VBox {
         boolean isInDoubt = operation.isInDoubt() || isUncounted;
         Tone tone = isInDoubt || hasKeysLeft() ? Tone.WARN : tone(now);
         String remaining = isUncounted ? "uncounted" : "unsaved";
-        String doubt = operation.progress().state().isVerified() ? remaining : "unverified";
+        String doubt = switch (operation.progress().state().verdict()) {
+case VERIFIED, NOT_SAVED -> remaining;
+case NOT_VERIFIED, UNFINISHED -> "unverified";
+case CHECK_FAILED -> "checkFailed";
+};
         String usual = hasKeysLeft() ? "keysLeft" : now.name().toLowerCase(Locale.ROOT);
         phase.setText(words.get("phase." + (isInDoubt ? doubt : usual)));
         phase.setTone(tone);

@@ -1,5 +1,6 @@
 package org.clusterarium.app.cli.cluster;
 
+import org.clusterarium.app.cli.base.Verdicts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -148,16 +149,16 @@ public final class FixCommand extends OperationCommand.Throttled {
     @Override
     protected int perform(Session session, PreviewedPlan planned) throws IOException {
         int exit = super.perform(session, planned);
-        if (exit == 0 && !dryRun && !planned.plan().isEmpty() && !console.json()) {
+        if (Verdicts.isOk(exit) && !dryRun && !planned.plan().isEmpty() && !console.json()) {
             planned.notes().forEach(note -> console.println("[NOTE] Still to do: " + note));
         }
-        if (exit != 0 || !planned.notes().isEmpty()) {
+        if (!Verdicts.isOk(exit) || !planned.notes().isEmpty()) {
             return planned.notes().isEmpty() ? exit : 1;
         }
         List<Finding> others = otherProblems(session, planned);
         report(others, planned.survey());
         HealthState worst = Health.of(others, Health.Circumstances.DEFAULT).state();
-        return worst.mayBeOutage() ? HealthReport.exitCode(worst) : 0;
+        return worst.mayBeOutage() ? HealthReport.exitCode(worst) : exit;
     }
 
     /** "Nothing to do" or "Done" alone would sound like a healthy cluster. No plan repairs a replica's link or a master that refuses writes. */

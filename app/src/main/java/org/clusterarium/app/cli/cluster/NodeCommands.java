@@ -1,5 +1,6 @@
 package org.clusterarium.app.cli.cluster;
 
+import org.clusterarium.app.cli.base.Verdicts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -194,7 +195,7 @@ public final class NodeCommands {
         @Override
         protected int perform(Session session, PreviewedPlan planned) throws IOException {
             int exit = super.perform(session, planned);
-            if (exit == 0 && !dryRun) {
+            if (Verdicts.isOk(exit) && !dryRun) {
                 dropSeed(session, planned);
             }
             return exit;

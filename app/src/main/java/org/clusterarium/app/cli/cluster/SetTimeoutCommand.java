@@ -1,5 +1,7 @@
 package org.clusterarium.app.cli.cluster;
 
+import org.clusterarium.app.cli.base.Verdicts;
+import org.clusterarium.model.operation.ResultVerdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,7 +38,10 @@ public final class SetTimeoutCommand extends ServerCommand {
     private static final String INTERRUPTED =
             "not all nodes have answered in time, so some may have the new timeout and others the old one. Run clusterarium"
                     + " cluster set-timeout again.";
-    private static final NodeReply OK = NodeReply.Text.of("OK");
+    /** A server that was started without a configuration file has no place to save the timeout. */
+private static final String NO_FILE = "without a config file";
+
+private static final NodeReply OK = NodeReply.Text.of("OK");
 
     @Parameters(
             paramLabel = "[HOST:PORT] MILLIS",
@@ -71,15 +76,15 @@ public final class SetTimeoutCommand extends ServerCommand {
         // delay Ctrl-C until all nodes are changed, which takes only a moment
         try (SafeStop ignored = new SafeStop(() -> {}, INTERRUPTED)) {
             change(session, before, millis);
-            List<NodeAddress> unsaved = nodes.stream()
-                    .filter(node -> !session.ask(node, "CONFIG", "REWRITE").equals(OK))
-                    .toList();
-            printResult(millis, before, unsaved);
-        }
-        return 0;
-    }
+            Map<NodeAddress, NodeReply> unsaved = new LinkedHashMap<>();
+nodes.forEach(node -> unsaved.put(node, session.ask(node, "CONFIG", "REWRITE")));
+unsaved.values().removeIf(OK::equals);
+ResultVerdict verdict = unsaved.values().stream().allMatch(reply -> reply.complaint().contains(NO_FILE)) ? ResultVerdict.VERIFIED : ResultVerdict.NOT_SAVED;
+printResult(millis, before, List.copyOf(unsaved.keySet()), verdict);
+return Verdicts.exitCode(verdict);
+} }
 
-    /** Returns the addresses of all nodes. Refuses unless this is a cluster, every node answers, and the user may run the CONFIG commands. */
+/** Returns the addresses of all nodes. Refuses unless this is a cluster, every node answers, and the user may run the CONFIG commands. */
     private static List<NodeAddress> requireAll(Session session) {
         if (!session.topology().has(Capability.BUS)) {
             throw new RefusedException(PlanObstacle.NO_CLUSTER);
@@ -136,7 +141,7 @@ public final class SetTimeoutCommand extends ServerCommand {
         return new RefusedException(refused.getMessage() + rest, refused.reason());
     }
 
-    private void printResult(long millis, Map<NodeAddress, String> before, List<NodeAddress> unsaved) {
+    private void printResult(long millis, Map<NodeAddress, String> before, List<NodeAddress> unsaved, ResultVerdict verdict) {
         console.printResult(
                 () -> new Document(
                         true,
@@ -149,10 +154,10 @@ public final class SetTimeoutCommand extends ServerCommand {
                     before.forEach((node, old) ->
                             console.println(node.hostAndPort() + ": " + old + " ms before, now " + millis + " ms"));
                     if (!unsaved.isEmpty()) {
-                        console.println("Until they restart, for they could not write a configuration file: "
+                        console.println("These nodes could not save the setting, and will lose it at their next restart:  "
                                 + unsaved.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
                     }
-                    console.println("[OK] All nodes have the same node timeout.");
+                    console.println(Verdicts.mark(verdict) + " All nodes have the same node timeout.");
                 });
     }
 

@@ -1,5 +1,7 @@
 package org.clusterarium.app.cli.migrate;
 
+import org.clusterarium.app.cli.base.Verdicts;
+import org.clusterarium.model.operation.ResultVerdict;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +54,7 @@ final class MigrateJob {
         return finish(() -> MigrationService.reopen(command.environment.migrations(), old));
     }
 
-    /** Returns 0 after the switch, or when the user has stopped it. */
+    /** Returns the exit code. */
     int run(Side source, Side target) {
         MigrationService service = new MigrationService(command.environment.migrations(), source, target)
                 .withJournals(command.environment.journals());
@@ -86,7 +88,7 @@ final class MigrateJob {
                     obstacles.stream().map(MigrateJob::sentence).collect(Collectors.joining(System.lineSeparator()))
                             + System.lineSeparator() + "Nothing was changed.");
         } else if (command.dryRun) {
-            console.printResult(() -> document(preview, Optional.empty()), () -> {});
+            console.printResult(() -> document(true, preview, Optional.empty()), () -> {});
             return 0;
         } else if (!isConfirmed(service.earlier().isPresent() && !switches)) {
             return console.failed("Nothing was changed. Answer yes at a terminal, or add --yes.");
@@ -108,22 +110,20 @@ final class MigrateJob {
         }
         List<Notice> notes = work.get();
         notes.forEach(note -> printLines(List.of("[NOTE] " + words.of(note))));
-        boolean isVerified = Notice.areVerified(notes)
-                && !(command.reopen && notes.stream().anyMatch(note -> note.kind() == Kind.STILL_READ_ONLY));
-        String checks = notes.stream().anyMatch(note -> note.kind() == Kind.REOPENED)
+        boolean staysClosed = command.reopen && notes.stream().anyMatch(note -> note.kind() == Kind.STILL_READ_ONLY);
+ResultVerdict verdict = staysClosed && Notice.areVerified(notes) ? ResultVerdict.NOT_VERIFIED : Notice.verdict(notes);
+boolean isVerified = verdict == ResultVerdict.VERIFIED;
+String checks = notes.stream().anyMatch(note -> note.kind() == Kind.REOPENED)
                 ? ""
                 : " Checked: its keys, its login and its files are gone."
                         + (command.reopen ? " The users have their previous rights." : "");
         console.printResult(
                 () -> new FinishedDocument(
-                        true, isVerified, notes.stream().map(this::note).toList()),
-                () -> console.println(mark(isVerified) + "The migration is finished." + (isVerified ? checks : "")));
-        return 0;
+                        verdict.isOk(), isVerified, notes.stream().map(this::note).toList()),
+                () -> console.println(Verdicts.mark(verdict) + " The migration is finished." + (isVerified ? checks : ""))); return Verdicts.exitCode(verdict);
     }
 
-    private static String mark(boolean isVerified) {
-        return isVerified ? "[OK] " : "[WARNING] Done, not verified: ";
-    }
+
 
     private int follow(Migration migration, MigrationPreview preview, boolean switches) {
         CompletableFuture<Void> ended = migration.ended().toCompletableFuture();
@@ -173,13 +173,20 @@ final class MigrateJob {
             if (failure.isPresent()) {
                 return console.failed(sentence(failure.get()) + System.lineSeparator() + nextSteps);
             }
-            String mark = last.pauseMillis().isPresent() ? mark(Notice.areVerified(last.notes())) : "[STOPPED] ";
-            console.printResult(() -> document(preview, Optional.of(last)), () -> console.println(mark + nextSteps));
-            return 0;
-        }
+            return printEnd(preview, last, switches, nextSteps);
+}
     }
 
-    private static Optional<Notice> failure(CompletableFuture<Void> switched) {
+    private int printEnd(MigrationPreview preview, MigrationStatus last, boolean switches, String nextSteps) {
+boolean hasSwitched = last.pauseMillis().isPresent();
+ResultVerdict verdict = hasSwitched ? Notice.verdict(last.notes()) : ResultVerdict.UNFINISHED;
+// a migration that only follows runs until it is stopped, so that is no failure
+int exit = hasSwitched || switches ? Verdicts.exitCode(verdict) : 0;
+console.printResult(() -> document(Verdicts.isOk(exit), preview, Optional.of(last)), () -> console.println(Verdicts.mark(verdict) + " " + nextSteps));
+return exit;
+}
+
+private static Optional<Notice> failure(CompletableFuture<Void> switched) {
         return switched.handle((done, why) -> why != null && Failures.cause(why) instanceof MigrationException known
                         ? Optional.of(known.notice())
                         : Optional.<Notice>empty())
@@ -247,13 +254,12 @@ final class MigrateJob {
     }
 
     /** @param status the final status; empty for a dry run */
-    private Document document(MigrationPreview preview, Optional<MigrationStatus> status) {
+    private Document document(boolean isOk, MigrationPreview preview, Optional<MigrationStatus> status) {
         List<Note> notes = Stream.concat(
                         preview.notices().stream(), status.stream().flatMap(last -> last.notes().stream()))
                 .map(this::note)
                 .toList();
-        return new Document(
-                true,
+        return new Document(isOk,
                 notes,
                 status.map(MigrationStatus::from).orElse(preview.from().name()),
                 status.map(MigrationStatus::to).orElse(preview.to().name()),

@@ -49,7 +49,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Base of the commands that change a deployment: they plan, print the plan, ask, and run it. They return 1 if it did not reach its end. */
+/** Base of the commands that change a deployment: they plan, print the plan, ask, and run it. The verdict on the result decides the exit code. */
 public abstract class OperationCommand extends ServerCommand {
     private static final String DEFAULT_PIPELINE = "64";
     private static final int MIN_TIMEOUT_MILLIS = 100;

@@ -1,5 +1,7 @@
 package org.clusterarium.app.cli.operation;
 
+import org.clusterarium.app.cli.base.Verdicts;
+import org.clusterarium.model.operation.ResultVerdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -116,10 +118,11 @@ final class OperationReport implements OperationListener {
                             && state.operation().plan().mayLeaveStrayKeys()
                     ? strayKeys(session)
                     : List.of();
-            int exit = printResult(state, run.journal(), run.progress().problem(), !strays.isEmpty());
-            strays.forEach(console::warn);
-            return strays.isEmpty() ? exit : 1;
-        }
+            ResultVerdict verdict = strays.isEmpty() || !state.verdict().isOk() ? state.verdict() : ResultVerdict.CHECK_FAILED;
+printResult(state, verdict, run.journal(), run.progress().problem());
+strays.forEach(console::warn);
+return Verdicts.exitCode(verdict);
+}
     }
 
     /** Cancels an operation that failed before its first change, so that it does not block the next one. */
@@ -217,15 +220,14 @@ final class OperationReport implements OperationListener {
         return "[" + "#".repeat(full) + ".".repeat(BAR_WIDTH - full) + "]";
     }
 
-    /** Prints the result of the operation. Returns 0 if it is complete, otherwise 1. */
-    private int printResult(OperationState state, Path journal, Optional<Reason> obstacle, boolean hasStrayKeys) {
+    private void printResult(OperationState state, ResultVerdict verdict, Path journal, Optional<Reason> obstacle) {
         if (isTerminal) {
             console.note("");
         }
         OperationPhase phase = state.phase();
         double seconds = (System.nanoTime() - began) / NANOS_PER_SECOND;
         if (console.json()) {
-            console.printResult(() -> document(state, journal, seconds, obstacle), () -> {});
+            console.printResult(() -> document(state, verdict, journal, seconds, obstacle), () -> {});
         } else {
 
             // a resume may find that all slots have moved
@@ -240,7 +242,7 @@ final class OperationReport implements OperationListener {
                             + Counted.of(state.operation().steps().size(), "step") + " done"
                             + (keys > 0 ? ", " + Counted.of(keys, "key") + " brought" : "")
                             + (foundKeys > 0 ? ", " + Counted.of(foundKeys, "key") + " already there" : "");
-            console.printf("%s %s in %.2f s.%n", mark(state, hasStrayKeys), what, seconds);
+            console.printf("%s %s in %.2f s.%n", mark(state, verdict), what, seconds);
             if (phase == OperationPhase.DONE) {
                 printDoubts(state.unverifiedReasons());
                 texts(state.unsaved()).forEach(unsaved -> console.println("Not saved: " + unsaved + "."));
@@ -275,7 +277,7 @@ final class OperationReport implements OperationListener {
             }
         }
 
-        return isComplete(state) ? 0 : 1;
+        
     }
 
     private void printNotes(OperationState state) {
@@ -292,28 +294,19 @@ final class OperationReport implements OperationListener {
         }
     }
 
-    private boolean isComplete(OperationState state) {
-        return state.phase() == OperationPhase.DONE && !state.isPartialRollback();
-    }
+
 
     private boolean knowsMovedKeys(OperationState state) {
         return !spansFailover && !state.isOutdated() && !state.mayMiscountKeys();
     }
 
-    private static String mark(OperationState state, boolean hasStrayKeys) {
-        if (state.phase() == OperationPhase.DONE && state.isPartialRollback()) {
-            return "[WARNING] Undone in part:";
-        }
-        if (!state.isVerified()) {
-            return state.phase() == OperationPhase.DONE ? "[WARNING] Done, not verified:" : "[STOPPED]";
-        }
-        if (hasStrayKeys) {
-            return "[WARNING] Done, but keys stay on wrong nodes:";
-        }
-        // a server without a configuration file cannot save the value, so that is not a failure
-        boolean isSaved = state.unsaved().stream().allMatch(why -> why.what() == PlanObstacle.CHECKED_NO_FILE);
-        return isSaved ? "[OK]" : "[WARNING] Done, not saved:";
-    }
+private static String mark(OperationState state, ResultVerdict verdict) {
+if (state.phase() == OperationPhase.DONE && state.isPartialRollback()) {
+return "[WARNING] Undone in part:";
+}
+return verdict == state.verdict() ? Verdicts.mark(verdict) : "[WARNING] Done, but keys stay on wrong nodes:";
+}
+
 
     private static String nextSteps(OperationState state, boolean isBlocked) {
         if (!state.losses().isEmpty()) {
@@ -458,15 +451,14 @@ final class OperationReport implements OperationListener {
         return names.isEmpty() ? "" : ": " + String.join(", ", names) + (stray.keys() > names.size() ? ", …" : "");
     }
 
-    private Document document(OperationState state, Path journal, double seconds, Optional<Reason> obstacle) {
+    private Document document(OperationState state, ResultVerdict verdict, Path journal, double seconds, Optional<Reason> obstacle) {
         List<Failure> failures = new ArrayList<>();
         for (OperationStep step : state.steps(StepStatus.FAILED)) {
             Reason reason = reason(state, step);
             failures.add(new Failure(step.number(), reason.what(), names.in(reason.text()), Remedy.of(reason)));
         }
         return new Document(
-                isComplete(state),
-                isComplete(state) && state.isVerified(),
+                verdict.isOk(), verdict.isOk() && state.isVerified(),
                 texts(state.checks()),
                 texts(state.unverifiedReasons()),
                 state.phase(),

@@ -69,7 +69,7 @@ public final class BackupScan {
     /**
      * Verifies a file that a backup has just written by reading it as a restore would. Blocks.
      *
-     * @return unverified if the file is sound, but a restore would not bring back all its keys
+     * @return a fault that lets the backup go on, if the file is sound but a restore would not bring back all its keys
      * @throws RefusedException if the file is damaged
      */
     static Verification readBack(Path file, String name) throws IOException {

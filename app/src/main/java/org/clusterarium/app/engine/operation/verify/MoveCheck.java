@@ -46,7 +46,8 @@ public final class MoveCheck {
     private Set<NodeId> behind = new HashSet<>();
     private List<Verification> latest = List.of();
     private boolean wasComplete;
-    private long expiredBefore;
+    private Optional<KeyRemovals.Counters> sourceBefore = Optional.empty();
+private Optional<KeyRemovals.Counters> targetBefore = Optional.empty();
 
     private Optional<Verification> preparationFailure = Optional.empty();
 
@@ -59,7 +60,11 @@ public final class MoveCheck {
         this.reader = reader;
         this.move = move;
         this.databases = databases;
-        prepare(() -> counts.putAll(count(move.source(), move.slots())));
+        prepare(() -> {
+// read first, so that the counters cover every key that goes after it was counted
+sourceBefore = Optional.of(counters(move.source()));
+counts.putAll(count(move.source(), move.slots()));
+});
     }
 
     private void prepare(Runnable part) {
@@ -106,19 +111,20 @@ public final class MoveCheck {
         prepare(() -> {
             refusals = new RefusedCommands(reader, move.target(), mayHaveKeys() ? replicas : List.of(), behind);
             if (!counts.isEmpty()) {
-                expiredBefore = countExpiredKeys();
+                targetBefore = Optional.of(counters(move.target()));
                 sample = takeSample();
             }
         });
     }
 
-    /** Keys that have expired at both ends, in any slot. */
-    private long countExpiredKeys() {
-        return Stream.of(move.source(), move.target())
-                .map(node -> reader.info(reader.routes().addressOf(node)))
-                .mapToLong(info -> info.number("expired_keys").orElse(0))
-                .sum();
-    }
+private KeyRemovals.Counters counters(NodeId node) {
+return KeyRemovals.read(reader, reader.routes().addressOf(node));
+}
+
+private KeyRemovals removalsAt(NodeId node, Optional<KeyRemovals.Counters> before) {
+return before.map(earlier -> counters(node).since(earlier)).orElse(KeyRemovals.UNKNOWN);
+}
+
 
     private KeySample takeSample() {
         NodeAddress source = reader.routes().addressOf(move.source());
@@ -221,7 +227,8 @@ public final class MoveCheck {
             long before = counts.values().stream().mapToLong(Long::longValue).sum();
             long now = found.values().stream().mapToLong(Long::longValue).sum();
             if (now < before) {
-                return List.of(replaced, Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));
+                // the counters of the old target are gone, but clients that delete keys do so at the source too
+return List.of(replaced, removalsAt(move.source(), sourceBefore).judge(Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now), before - now));
             }
             return found.entrySet().containsAll(counts.entrySet()) ? List.of() : List.of(replaced);
         } catch (ServerReader.NoAnswer silence) {
@@ -265,14 +272,17 @@ public final class MoveCheck {
         List<KeySample.Key> missing =
                 names.missingAt(reader, reader.routes().addressOf(move.target()), KeySample.Key::database);
         boolean hasShrunk = now + missing.size() / 2 < before;
-        return names.judge(missing, hasShrunk)
-                .orElseGet(() -> now >= before || now + countExpiredKeys() - expiredBefore >= before
-                        ? Verification.passed(PlanObstacle.CHECKED_KEYS, Math.min(now, before), (long)
-                                names.keys().size())
-                        : Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));
-    }
+        if (now >= before && missing.isEmpty()) {
+return Verification.passed(PlanObstacle.CHECKED_KEYS, before, (long) names.keys().size());
+}
+Verification doubt = names.judge(missing, hasShrunk).orElse(Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));
+KeyRemovals removals = removalsAt(move.source(), sourceBefore).plus(removalsAt(move.target(), targetBefore).atTarget());
+long gone = Math.max(before - now, missing.size());
+return doubt.outcome() != Verification.Outcome.FAILED && removals.explain(gone, missing.size())
+ ? Verification.passed(PlanObstacle.CHECKED_REMOVALS, now, gone) : removals.judge(doubt, gone);
+}
 
-    /** The key count of each non-empty slot and database, in slot order. */
+/** The key count of each non-empty slot and database, in slot order. */
     private Map<SlotPlace, Long> count(NodeId node, SlotSet slots) {
         int[] numbers = slots.stream().toArray();
         List<NodeCommand> questions = IntStream.of(numbers)

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation.verify;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,7 @@ public final class ReadBack {
     private final PlanStep step;
     private final SentinelReadBack sentinels;
     private Supplier<Verification> importCheck = () -> VIEWS;
+private final Map<NodeAddress, KeyRemovals.Counters> countersBefore = new HashMap<>();
 
     /** @param before the deployment when the operation began, or was resumed */
     public ReadBack(ServerReader reader, ClusterTopology before, PlanStep step) {
@@ -49,13 +51,27 @@ public final class ReadBack {
         sentinels = new SentinelReadBack(reader);
         if (step instanceof PlanStep.ImportKeys keys) {
             try {
-                KeySample sample = sampleOfSource(keys);
+readCounters(keys.source());
+masters().forEach(this::readCounters);
+KeySample sample = sampleOfSource(keys);
                 importCheck = () -> checkImport(keys, sample);
             } catch (ServerReader.NoAnswer silence) {
-                importCheck = silence::result;
-            }
-        }
-    }
+                importCheck = silence::result; } } else if (step instanceof PlanStep.RestoreData) {
+masters().forEach(this::readCounters);
+} }
+
+private List<NodeAddress> masters() {
+return (before.has(Capability.SLOTS) ? before.owners() : before.masters()).stream().map(master -> reader.routes().addressOf(master.id())).toList();
+}
+
+private void readCounters(NodeAddress server) {
+countersBefore.put(server, KeyRemovals.read(reader, server));
+}
+
+/** What clients and expiry can have removed since the step began. */
+private KeyRemovals removals() {
+return countersBefore.entrySet().stream().map(server -> KeyRemovals.read(reader, server.getKey()).since(server.getValue())).reduce(KeyRemovals.NONE, KeyRemovals::plus);
+}
 
     /**
      * Call it when the step is complete.
@@ -182,7 +198,7 @@ public final class ReadBack {
         return ServerFeatures.libraries(reply);
     }
 
-    /** Reads a setting back. Servers normalize some values, so a different text gives an unverified result, not a failure. */
+    /** Reads a setting back. A server may adjust a value to its limits. That is reported at the end, and the other nodes still get the value. */
     private Verification checkSetting(NodeId node, String parameter, String value) {
         NodeCommand question = NodeCommand.of("CONFIG", "GET", parameter);
         NodeReply reply = reader.require(reader.routes().addressOf(node), question);
@@ -217,16 +233,14 @@ public final class ReadBack {
                         .missingAt(reader, reader.routes().addressOf(master.id()), key -> step.into())
                         .stream())
                 .toList();
-        return sample.judge(missing, true).orElse(Verification.passed(PlanObstacle.CHECKED_IMPORT, (long)
+        return sample.judge(missing, true).map(doubt -> removals().judge(doubt, missing.size())).orElse(Verification.passed(PlanObstacle.CHECKED_IMPORT, (long)
                 sample.keys().size()));
     }
 
     private Verification checkRestore(long sentKeys) {
-        List<ClusterNode> masters = before.has(Capability.SLOTS) ? before.owners() : before.masters();
-        long keys =
-                masters.stream().mapToLong(master -> info(master.id()).keys()).sum();
-        return keys >= sentKeys
+        long keys = masters().stream().mapToLong(master -> reader.info(master).keys()).sum();
+return keys >= sentKeys
                 ? Verification.passed(PlanObstacle.CHECKED_RESTORE, sentKeys)
-                : Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, sentKeys, keys);
+                : removals().judge(Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, sentKeys, keys), sentKeys - keys);
     }
 }
