@@ -103,7 +103,9 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
         if (!isOne) {
             ProgramCommands.addTo(line);
         }
-        return line.setHelpFactory(GroupedHelp::new)
+        // picocli would replace @name by the content of a file, but keys may begin with @
+        return line.setExpandAtFiles(false)
+                .setHelpFactory(GroupedHelp::new)
                 .setColorScheme(Help.defaultColorScheme(Terminal.showsColours() ? Help.Ansi.ON : Help.Ansi.OFF))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((mistake, typed) -> new ShortUsage().handleParseException(mistake, typed))

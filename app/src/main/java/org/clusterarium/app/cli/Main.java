@@ -1,6 +1,5 @@
 package org.clusterarium.app.cli;
 
-import org.clusterarium.app.cli.base.Verdicts;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.app.cli.base.Terminal;
+import org.clusterarium.app.cli.base.Verdicts;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.app.launch.Console;
@@ -33,10 +33,14 @@ public final class Main {
     private static final Set<String> BROKEN_PIPE =
             Set.of("Broken pipe", "The pipe is being closed", "The pipe has been ended");
 
+    private static final Set<String> WITHOUT_SUBCOMMANDS = Set.of("migrate", "watch");
+
+    private static final int WRONG_USAGE = 2;
+
     private Main() {}
 
     public static void main(String[] words) {
-        String[] arguments = withJsonLast(words);
+        String[] arguments = withJsonAfterCommand(words);
         boolean isBrief = arguments.length > 0 && BRIEF.contains(arguments[0]);
         boolean json = List.of(arguments).contains("--json");
         if (isBrief) {
@@ -45,6 +49,9 @@ public final class Main {
         Environment environment = new Environment(System.getProperties(), System.getenv(), System.in);
         PrintWriter out = Terminal.writer(System.out, json);
         PrintWriter err = Terminal.writer(System.err, false);
+        if (!areDecoded(arguments, new Console(out, err, json))) {
+            System.exit(WRONG_USAGE);
+        }
         // a plain start does not need to load picocli
         int status = arguments.length == 0
                 ? WindowLauncher.load().open(environment, new Console(out, err, false), Optional.empty())
@@ -57,6 +64,20 @@ public final class Main {
             Runtime.getRuntime().halt(exitCode);
         }
         System.exit(exitCode);
+    }
+
+    /** Java puts U+FFFD for each byte of an argument that the locale cannot decode. Such an argument would name another key or file, so this prints the cause. */
+    static boolean areDecoded(String[] arguments, Console console) {
+        for (String argument : arguments) {
+            if (argument.contains("\ufffd")) {
+                console.failed(
+                        "An argument is no valid text in " + System.getProperty("native.encoding")
+                                + ", the encoding of this locale."
+                                + " Choose a UTF-8 locale, such as LC_ALL=C.UTF-8. In a key that is in double quotes, \\x stands for a byte.");
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether a signal is already shutting down the JVM. Then the shutdown hooks are running, and the signal decides the exit code. */
@@ -91,13 +112,14 @@ public final class Main {
         }
     }
 
-    /** Moves a leading {@code --json} to the end, so that it can also be typed before the command. */
-    private static String[] withJsonLast(String[] words) {
+    /** Moves a leading {@code --json} behind the name of the command. At the very end, {@code cluster call} would send it to the servers. */
+    static String[] withJsonAfterCommand(String... words) {
         if (words.length < 2 || !words[0].equals("--json")) {
             return words;
         }
         List<String> ordered = new ArrayList<>(List.of(words));
-        ordered.add(ordered.removeFirst());
+        String json = ordered.removeFirst();
+        ordered.add(Math.min(ordered.size(), WITHOUT_SUBCOMMANDS.contains(words[1]) ? 1 : 2), json);
         return ordered.toArray(String[]::new);
     }
 

@@ -1,7 +1,10 @@
 package org.clusterarium.model.key;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.text.KeyName;
 
 /**
  * The first elements of a key.
@@ -35,6 +38,18 @@ public record KeyContent(List<Element> elements) {
      * @param isWhole whether nothing was cut off
      */
     public record Value(List<Form> forms, String text, NodeReply.Text stored, boolean isWhole) {
+        private static final int SHOWN_BYTES = 64;
+
+        /** The first stored bytes, if the text is a decoding of them. Every decoding is a guess: a bitmap can look like MessagePack. */
+        public Optional<String> storedBytes() {
+            if (List.of(Form.TEXT, Form.JSON, Form.BINARY).containsAll(forms)) {
+                return Optional.empty();
+            }
+            byte[] bytes = stored.bytes();
+            return Optional.of(KeyName.quoted(Arrays.copyOf(bytes, Math.min(bytes.length, SHOWN_BYTES)))
+                    + (bytes.length > SHOWN_BYTES ? "\u2026" : ""));
+        }
+
         /** Whether the value can be edited as text without corrupting it. Text fields would drop the CR of Windows line endings. */
         public boolean isEditable() {
             return isWhole

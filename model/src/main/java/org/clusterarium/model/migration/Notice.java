@@ -1,7 +1,7 @@
 package org.clusterarium.model.migration;
 
-import org.clusterarium.model.operation.ResultVerdict;
 import java.util.List;
+import org.clusterarium.model.operation.ResultVerdict;
 
 /**
  * A message from a migration to the user, as a code with arguments. Views turn it into text.
@@ -174,14 +174,15 @@ public record Notice(Kind kind, List<Object> facts) {
     }
 
     /** The verdict on a switch, or on the end of a migration, that has left these notes. */
-public static ResultVerdict verdict(List<Notice> notes) {
-if (notes.stream().anyMatch(note -> note.kind() == Kind.STILL_DIFFERENT || note.kind() == Kind.REPLICA_REFUSED)) {
-return ResultVerdict.CHECK_FAILED;
-}
-return areVerified(notes) ? ResultVerdict.VERIFIED : ResultVerdict.NOT_VERIFIED;
-}
+    public static ResultVerdict verdict(List<Notice> notes) {
+        if (notes.stream()
+                .anyMatch(note -> note.kind() == Kind.STILL_DIFFERENT || note.kind() == Kind.REPLICA_REFUSED)) {
+            return ResultVerdict.CHECK_FAILED;
+        }
+        return areVerified(notes) ? ResultVerdict.VERIFIED : ResultVerdict.NOT_VERIFIED;
+    }
 
-/** Whether none of these notes says that a check of the result was missed or has failed. */
+    /** Whether none of these notes says that a check of the result was missed or has failed. */
     public static boolean areVerified(List<Notice> notes) {
         return notes.stream().noneMatch(note -> note.kind().meansUnverified());
     }

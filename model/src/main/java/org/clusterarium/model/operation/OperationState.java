@@ -265,19 +265,21 @@ public final class OperationState {
     }
 
     /** What the operation has achieved so far. */
-public ResultVerdict verdict() {
-    if (phase() != OperationPhase.DONE || isPartialRollback()) {
-        return ResultVerdict.UNFINISHED;
-    } else if (!losses().isEmpty() || results().stream().anyMatch(Verification::isFault)) {
-        return ResultVerdict.CHECK_FAILED;
-    } else if (!isVerified()) {
-        return ResultVerdict.NOT_VERIFIED;
+    public ResultVerdict verdict() {
+        if (phase() != OperationPhase.DONE || isPartialRollback()) {
+            return ResultVerdict.UNFINISHED;
+        } else if (!losses().isEmpty() || results().stream().anyMatch(Verification::isFault)) {
+            return ResultVerdict.CHECK_FAILED;
+        } else if (!isVerified()) {
+            return ResultVerdict.NOT_VERIFIED;
+        }
+        // a server without a configuration file has no place to save a value
+        return unsaved().stream().allMatch(why -> why.what() == PlanObstacle.CHECKED_NO_FILE)
+                ? ResultVerdict.VERIFIED
+                : ResultVerdict.NOT_SAVED;
     }
-    // a server without a configuration file has no place to save a value
-    return unsaved().stream().allMatch(why -> why.what() == PlanObstacle.CHECKED_NO_FILE) ? ResultVerdict.VERIFIED : ResultVerdict.NOT_SAVED;
-}
 
-/** Whether this is a rollback that leaves steps out. It then is no success, even if all its own steps are done. */
+    /** Whether this is a rollback that leaves steps out. It then is no success, even if all its own steps are done. */
     public boolean isPartialRollback() {
         return results().stream().anyMatch(result -> result.what().what() == PlanObstacle.UNDONE_IN_PART);
     }

@@ -48,7 +48,8 @@ public record Verification(Outcome outcome, Reason what) {
     /** Whether a check that has passed for other steps would now read as a statement about all of them. */
     boolean undermines(Reason check) {
         return switch (check.what()) {
-            case PlanObstacle.CHECKED_KEYS, PlanObstacle.CHECKED_REMOVALS -> doubtsKeys() || what.what() == PlanObstacle.CHECK_UNANSWERED;
+            case PlanObstacle.CHECKED_KEYS, PlanObstacle.CHECKED_REMOVALS ->
+                doubtsKeys() || what.what() == PlanObstacle.CHECK_UNANSWERED;
             case PlanObstacle.CHECKED_REPLICAS ->
                 isWorthRepeating() || what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
             case PlanObstacle.CHECKED_IMPORT -> what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
@@ -66,21 +67,29 @@ public record Verification(Outcome outcome, Reason what) {
     }
 
     /** Whether the check has found a loss or a difference that clients and expiry cannot explain, even if the operation could go on. */
-boolean isFault() {
-    return switch (what.what()) {
-        case PlanObstacle.CHECK_UNEXPLAINED, PlanObstacle.KEYS_LOST, PlanObstacle.COMMANDS_REFUSED, PlanObstacle.CHECK_EARLIER_LOSS,
-          PlanObstacle.FEWER_AFTER_WORK, PlanObstacle.CHECK_TWO_VALUES, PlanObstacle.CHECK_OTHER_VALUE, AtomicObstacle.CHECK_BLESS_DROPPED,
-          PlanObstacle.BACKUP_HAS_MODULES, PlanObstacle.RDB_TOO_NEW -> true;
-        default -> false;
-    };
-}
+    boolean isFault() {
+        return switch (what.what()) {
+            case PlanObstacle.CHECK_UNEXPLAINED,
+                    PlanObstacle.KEYS_LOST,
+                    PlanObstacle.COMMANDS_REFUSED,
+                    PlanObstacle.CHECK_EARLIER_LOSS,
+                    PlanObstacle.FEWER_AFTER_WORK,
+                    PlanObstacle.CHECK_TWO_VALUES,
+                    PlanObstacle.CHECK_OTHER_VALUE,
+                    AtomicObstacle.CHECK_BLESS_DROPPED,
+                    PlanObstacle.BACKUP_HAS_MODULES,
+                    PlanObstacle.RDB_TOO_NEW -> true;
+            default -> false;
+        };
+    }
 
-/** Whether moved keys are missing, or may be. */
+    /** Whether moved keys are missing, or may be. */
     private boolean doubtsKeys() {
         return switch (what.what()) {
             case PlanObstacle.CHECK_TARGET_RESTARTED,
                     PlanObstacle.CHECK_FEWER_KEYS,
-                    PlanObstacle.CHECK_NAMES_MISSING, PlanObstacle.CHECK_UNEXPLAINED,
+                    PlanObstacle.CHECK_NAMES_MISSING,
+                    PlanObstacle.CHECK_UNEXPLAINED,
                     PlanObstacle.KEYS_LOST -> true;
             default -> false;
         };

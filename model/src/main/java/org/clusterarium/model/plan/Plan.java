@@ -77,7 +77,9 @@ public record Plan(
                 List.copyOf(all.values()),
                 Stream.concat(first.steps.stream(), steps.stream()).toList(),
                 balance,
-                unreached);
+                Stream.concat(first.unreached.stream(), unreached.stream())
+                        .distinct()
+                        .toList());
     }
 
     /** Returns a copy in which changes of options leave the configuration files as they are. */

@@ -346,8 +346,10 @@ public enum PlanObstacle implements ReasonCode {
     CHECK_REPLICA_BEHIND("replica {0} was behind at the check, so it is not known whether it has the moved keys"),
     FEWER_AFTER_WORK("{0} has only {2} of the {1} keys that it had before its restart. The others may be lost"),
     CHECK_FEWER_KEYS("{0} keys were expected, and {1} were found. Some may be lost, expired, or deleted by clients"),
-CHECK_UNEXPLAINED("keys are lost: at least {0} are missing, and the servers have counted too few deletes and expired keys to explain that"),
-CHECKED_REMOVALS("in slots whose keys changed, the new masters have {0} keys. Deletes and expiry explain the {1} that are gone"),
+    CHECK_UNEXPLAINED(
+            "keys are lost: at least {0} are missing, and the servers have counted too few deletes and expired keys to explain that"),
+    CHECKED_REMOVALS(
+            "in slots whose keys changed, the new masters have {0} keys. Deletes and expiry explain the {1} that are gone"),
     CHECK_NAMES_MISSING(
             "{0} of {1} keys that were looked up by name are missing, such as {2}. They are lost, unless clients deleted them"),
     CHECK_OTHER_VALUE("{0} does not report the value that was set for {1}"),

@@ -1,12 +1,16 @@
 package org.clusterarium.model.plan;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -17,7 +21,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Takes a node out of the cluster: its slots go to the other masters, its replicas to those that need them most, and all nodes forget it within the one-minute ban.
+ * Takes nodes out of the cluster. The slots of each go to the masters that stay, its replicas to those that need them most, and all nodes forget it within the one-minute ban.
  * Then it is reset. A master that gave away its last slot may have turned itself into a replica (redis 7, {@code cluster.c}, SETSLOT NODE): all steps work for
  * either role.
  */
@@ -25,51 +29,70 @@ public final class RemoveNodePlanner {
     private RemoveNodePlanner() {}
 
     /**
-     * @throws RefusedException if the node is no member, is part of an unfinished move, owns slots and is dead, or no other master can take them.
-     *     Also if it has the last copy of its shard's data
+     * @throws RefusedException if a node is no member, is part of an unfinished move, owns slots and is dead, or no other master can take them.
+     *     Also if the nodes have the last copy of a shard's data
      */
     public static Plan plan(ClusterPicture picture, RemoveNodeRequest request) {
-        ClusterNode leaving = picture.member(request.node());
+        // no node can forget its own master, so replicas leave first
+        List<ClusterNode> leaving = request.nodes().stream()
+                .distinct()
+                .map(picture::member)
+                .sorted(Comparator.comparing(ClusterNode::isMaster)
+                        .thenComparing(node ->
+                                !picture.topology().replicasOf(node.id()).isEmpty()))
+                .toList();
         if (!picture.topology().has(Capability.BUS)) {
             return SoleSurvivor.requireUnharmed(detach(picture, leaving, request.shutdown()), picture);
         }
-        boolean isAlive = leaving.isUsable();
         // FORGET clears the marks that name the node, and no one would look for the keys that have moved
         if (picture.topology().nodes().stream()
                 .flatMap(node -> node.openSlots().stream())
-                .anyMatch(open -> open.peer().equals(leaving.id()))) {
+                .anyMatch(open -> request.nodes().contains(open.peer()))) {
             picture.requireNoOpenSlots();
         }
         PlanBuilder plan = PlanBuilder.of(PlanKind.REMOVE_NODE, picture);
-        ClusterPicture drained = picture;
-        if (!leaving.slots().isEmpty()) {
-            if (!isAlive) {
-                throw new RefusedException(PlanObstacle.DEAD_WITH_SLOTS, leaving.id());
+        List<ClusterNode> owners =
+                leaving.stream().filter(node -> !node.slots().isEmpty()).toList();
+        for (ClusterNode owner : owners) {
+            if (!owner.isUsable()) {
+                throw new RefusedException(PlanObstacle.DEAD_WITH_SLOTS, owner.id());
             }
-            picture.requireNoOpenSlots();
-            drained = drain(plan, picture, request);
         }
-        rehomeReplicas(plan, drained, leaving);
-        List<NodeId> others = picture.topology().nodes().stream()
-                .filter(node -> node.isUsable() && !node.id().equals(leaving.id()))
+        if (!owners.isEmpty()) {
+            picture.requireNoOpenSlots();
+            drain(plan, picture, request);
+        }
+        rehomeReplicas(plan, picture, leaving);
+        List<NodeId> others = new ArrayList<>(picture.topology().nodes().stream()
+                .filter(ClusterNode::isUsable)
                 .map(ClusterNode::id)
-                .toList();
-        if (others.isEmpty()) {
+                .toList());
+        if (request.nodes().containsAll(others)) {
             throw new RefusedException(PlanObstacle.NO_OTHER_NODE);
         }
-        // an empty master may have had slots a moment ago
-        if (isAlive && leaving.isMaster()) {
-            plan.add(new PlanStep.AwaitClients(leaving.id()));
-        }
-        plan.add(new PlanStep.Forget(leaving.id(), others));
-        if (isAlive) {
-            plan.add(new PlanStep.Reset(leaving.id(), request.hardReset()));
-            if (request.shutdown()) {
-                plan.add(new PlanStep.Shutdown(leaving.id()));
-            }
+        for (ClusterNode node : leaving) {
+            others.remove(node.id());
+            leave(plan, node, List.copyOf(others), request);
         }
         return SoleSurvivor.requireUnharmed(
-                plan.awaitAgreement(picture.topology().memberCount() - 1).build(), picture);
+                plan.awaitAgreement(picture.topology().memberCount() - leaving.size())
+                        .build(),
+                picture);
+    }
+
+    /** @param others the nodes that are still members. One that leaves later must forget the node too, or its gossip would bring the node back */
+    private static void leave(PlanBuilder plan, ClusterNode node, List<NodeId> others, RemoveNodeRequest request) {
+        // an empty master may have had slots a moment ago
+        if (node.isUsable() && node.isMaster()) {
+            plan.add(new PlanStep.AwaitClients(node.id()));
+        }
+        plan.add(new PlanStep.Forget(node.id(), others));
+        if (node.isUsable()) {
+            plan.add(new PlanStep.Reset(node.id(), request.hardReset()));
+            if (request.shutdown()) {
+                plan.add(new PlanStep.Shutdown(node.id()));
+            }
+        }
     }
 
     /**
@@ -80,7 +103,7 @@ public final class RemoveNodePlanner {
     public static Plan withShutdown(Plan undo, ClusterPicture picture, boolean isLab) {
         boolean mustStop = isLab || !picture.watching().reports().masterNames().isEmpty();
         return mustStop && undo.steps().size() == 1 && undo.steps().getFirst() instanceof PlanStep.Detach detach
-                ? detach(picture, picture.member(detach.node()), true)
+                ? detach(picture, List.of(picture.member(detach.node())), true)
                 : undo;
     }
 
@@ -90,7 +113,7 @@ public final class RemoveNodePlanner {
         picture.watching()
                 .reports()
                 .nameOf(dead.address())
-                .ifPresent(name -> SentinelPlanner.forgetReplica(picture, name, dead.address())
+                .ifPresent(name -> SentinelPlanner.forgetReplicas(picture, name, List.of(dead.address()))
                         .forEach(plan::add));
         return plan.add(new PlanStep.Forget(dead.id(), List.of())).build();
     }
@@ -104,73 +127,83 @@ public final class RemoveNodePlanner {
     }
 
     /** Plans a removal outside a cluster, where only replicas can leave. Sentinels would reattach a running one, so they are reset after it has shut down. */
-    private static Plan detach(ClusterPicture picture, ClusterNode leaving, boolean shutdown) {
-        if (!leaving.isUsable()) {
-            throw new RefusedException(PlanObstacle.UNREACHABLE, leaving.id());
+    private static Plan detach(ClusterPicture picture, List<ClusterNode> leaving, boolean shutdown) {
+        for (ClusterNode node : leaving) {
+            if (!node.isUsable()) {
+                throw new RefusedException(PlanObstacle.UNREACHABLE, node.id());
+            } else if (node.masterId().isEmpty()) {
+                throw new RefusedException(PlanObstacle.IS_THE_MASTER, node.id());
+            }
         }
-        NodeId master =
-                leaving.masterId().orElseThrow(() -> new RefusedException(PlanObstacle.IS_THE_MASTER, leaving.id()));
         PlanBuilder plan = PlanBuilder.of(PlanKind.REMOVE_NODE, picture);
         rehomeReplicas(plan, picture, leaving);
-        // look up the name by its master: Sentinels learn of a new replica up to ten seconds late
-        NodeAddress followed = picture.member(master).address();
-        Optional<String> watched = picture.watching().reports().nameOf(followed);
-        if (watched.isPresent()) {
-            if (!shutdown) {
+        Set<String> watchedNames = new TreeSet<>();
+        for (ClusterNode node : leaving) {
+            NodeId master = node.masterId().orElseThrow();
+            // look up the name by its master: Sentinels learn of a new replica up to ten seconds late
+            Optional<String> watched =
+                    picture.watching().reports().nameOf(picture.member(master).address());
+            if (watched.isEmpty()) {
+                plan.add(new PlanStep.Detach(node.id(), master));
+            } else if (!shutdown) {
                 NodeAddress sentinel = picture.watching()
                         .reports()
                         .leading(watched.get())
                         .orElseThrow()
                         .sentinel()
                         .address();
-                throw new RefusedException(PlanObstacle.SENTINEL_LEADS, leaving.id(), sentinel.host());
+                throw new RefusedException(PlanObstacle.SENTINEL_LEADS, node.id(), sentinel.host());
             }
-            plan.add(new PlanStep.Shutdown(leaving.id()));
-            SentinelPlanner.forgetReplica(picture, watched.get(), leaving.address())
-                    .forEach(plan::add);
-            return plan.build();
+            if (shutdown) {
+                plan.add(new PlanStep.Shutdown(node.id()));
+            }
+            watched.ifPresent(watchedNames::add);
         }
-        plan.add(new PlanStep.Detach(leaving.id(), master));
-        return (shutdown ? plan.add(new PlanStep.Shutdown(leaving.id())) : plan).build();
+        List<NodeAddress> gone = leaving.stream().map(ClusterNode::address).toList();
+        watchedNames.forEach(
+                name -> SentinelPlanner.forgetReplicas(picture, name, gone).forEach(plan::add));
+        return plan.build();
     }
 
-    private static ClusterPicture drain(PlanBuilder plan, ClusterPicture picture, RemoveNodeRequest request) {
-        List<ClusterNode> receivers = picture.usableMasters().stream()
-                .filter(master -> !master.id().equals(request.node()))
-                .toList();
+    private static void drain(PlanBuilder plan, ClusterPicture picture, RemoveNodeRequest request) {
+        Map<Boolean, List<ClusterNode>> leaves = picture.usableMasters().stream()
+                .collect(Collectors.partitioningBy(master -> request.nodes().contains(master.id())));
+        List<ClusterNode> receivers = leaves.getOrDefault(false, List.of());
         if (receivers.isEmpty()) {
-            throw new RefusedException(PlanObstacle.NO_TAKER, request.node());
+            throw new RefusedException(PlanObstacle.NO_TAKER, request.nodes().getFirst());
         }
         boolean onlyEmpty = receivers.stream().allMatch(master -> master.slots().isEmpty());
-        List<SlotMove> moves = RebalancePlanner.moves(
+        Map<NodeId, Double> weights =
+                leaves.getOrDefault(true, List.of()).stream().collect(Collectors.toMap(ClusterNode::id, master -> 0.0));
+        plan.moves(RebalancePlanner.moves(
                 picture,
                 new RebalanceRequest(
-                        request.measure(),
-                        Map.of(request.node(), 0.0),
-                        RebalanceRequest.DEFAULT_THRESHOLD_PERCENT,
-                        onlyEmpty));
-        plan.moves(moves);
-        return picture.with(Projection.after(picture.topology(), plan.build()));
+                        request.measure(), weights, RebalanceRequest.DEFAULT_THRESHOLD_PERCENT, onlyEmpty)));
     }
 
-    private static void rehomeReplicas(PlanBuilder plan, ClusterPicture picture, ClusterNode leaving) {
-        ClusterPicture now = picture;
-        for (ClusterNode replica : picture.topology().replicasOf(leaving.id())) {
-            if (replica.isUsable()) {
-                NodeId home = MasterChooser.choose(now, replica, Optional.of(leaving.id()));
-                plan.add(new PlanStep.Replicate(replica.id(), home));
-                plan.add(new PlanStep.AwaitReplica(replica.id(), home));
-                now = picture.with(Projection.after(picture.topology(), plan.build()));
+    private static void rehomeReplicas(PlanBuilder plan, ClusterPicture picture, List<ClusterNode> leaving) {
+        for (ClusterNode master : leaving) {
+            for (ClusterNode replica : picture.topology().replicasOf(master.id())) {
+                if (replica.isUsable() && !leaving.contains(replica)) {
+                    ClusterPicture now = picture.with(Projection.after(picture.topology(), plan.build()));
+                    NodeId home = MasterChooser.choose(now, replica, Optional.of(master.id()));
+                    plan.add(new PlanStep.Replicate(replica.id(), home));
+                    plan.add(new PlanStep.AwaitReplica(replica.id(), home));
+                }
             }
         }
     }
 
     /**
-     * Which node leaves and what becomes of it.
+     * Which nodes leave, and what becomes of each.
      *
      * @param measure by which its slots are shared among the others
      * @param hardReset whether it gets a new id, so that no node can take it for the old member
      * @param shutdown whether its process is ended
      */
-    public record RemoveNodeRequest(NodeId node, Measure measure, boolean hardReset, boolean shutdown) {}
+    public record RemoveNodeRequest(List<NodeId> nodes, Measure measure, boolean hardReset, boolean shutdown) {
+        public RemoveNodeRequest(NodeId node, Measure measure, boolean hardReset, boolean shutdown) {
+            this(List.of(node), measure, hardReset, shutdown);
+        }
+    }
 }

@@ -57,11 +57,13 @@ public final class SentinelPlanner {
     }
 
     /** Returns the steps that make all Sentinels forget a stopped replica. Refuses in the same cases as {@link #forgetDead}. */
-    static List<PlanStep> forgetReplica(ClusterPicture picture, String name, NodeAddress gone) {
+    static List<PlanStep> forgetReplicas(ClusterPicture picture, String name, List<NodeAddress> gone) {
         return resets(
                 name,
                 new SentinelPlanner(picture).opinions(name),
-                replica -> !replica.instance().address().hostAndPort().equals(gone.hostAndPort()));
+                replica -> gone.stream()
+                        .map(NodeAddress::hostAndPort)
+                        .noneMatch(replica.instance().address().hostAndPort()::equals));
     }
 
     /** @param stays the replicas that each Sentinel must find again */

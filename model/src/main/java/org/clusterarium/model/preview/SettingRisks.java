@@ -98,7 +98,7 @@ final class SettingRisks {
             case "cluster-replica-no-failover" -> when(value.equals("yes"), SettingEffect.NO_FAILOVER);
             case "masteruser", "primaryuser" -> Optional.of(SettingEffect.LOGIN);
             case "maxclients" -> ofNumber(value, limit -> connections(node, limit, isLower(step)));
-            case "cluster-node-timeout" -> ofNumber(value, this::nodeTimeout);
+            case "cluster-node-timeout" -> ofNumber(value, millis -> nodeTimeout(step, millis));
             case "repl-backlog-size" -> ofNumber(value, size -> backlog(node, size, step));
             case "proto-max-bulk-len" ->
                 Optional.of(
@@ -196,8 +196,10 @@ final class SettingRisks {
         return when(wanted > 0 && wanted >= linked, SettingEffect.NO_SPARE_REPLICA);
     }
 
-    private Optional<SettingEffect> nodeTimeout(long millis) {
-        return steps().count() < picture.topology().memberCount()
+    private Optional<SettingEffect> nodeTimeout(PlanStep.Configure step, long millis) {
+        return steps().filter(other -> other.parameter().equals(step.parameter()))
+                                .count()
+                        < picture.topology().memberCount()
                 ? Optional.of(SettingEffect.TIMEOUTS_DIFFER)
                 : when(millis < TYPICAL_PAUSE_MILLIS, SettingEffect.TIMEOUT_SHORT);
     }

@@ -15,18 +15,28 @@ public final class KeyName {
     /** The key for display: at most 60 characters, escaped as {@link PlainText}. */
     public static String of(byte[] key) {
         String text = PlainText.line(new String(key, StandardCharsets.UTF_8));
-        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "\u2026";
+        String shown = text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "\u2026";
+        return hasOuterSpace(shown) ? '"' + shown + '"' : shown;
+    }
+
+    /** A space at either end cannot be seen without quotes. */
+    private static boolean hasOuterSpace(String text) {
+        return !text.isEmpty()
+                && (Character.isSpaceChar(text.charAt(0)) || Character.isSpaceChar(text.charAt(text.length() - 1)));
     }
 
     /** The whole key, so that {@link #bytes} finds it again: as it is, or in quotes as redis-cli writes it, such as {@code "\xac\xed"}. */
     public static String exact(byte[] key) {
         String text = new String(key, StandardCharsets.UTF_8);
         boolean isPlain = PlainText.line(text).equals(text)
+                && !hasOuterSpace(text)
                 && unquoted(text).isEmpty()
                 && Arrays.equals(text.getBytes(StandardCharsets.UTF_8), key);
-        if (isPlain) {
-            return text;
-        }
+        return isPlain ? text : quoted(key);
+    }
+
+    /** Bytes in quotes, as redis-cli writes them. */
+    public static String quoted(byte[] key) {
         StringBuilder quoted = new StringBuilder("\"");
         for (byte b : key) {
             if (b == '"' || b == '\\') {

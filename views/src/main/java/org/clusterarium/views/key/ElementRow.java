@@ -22,13 +22,20 @@ final class ElementRow extends VBox {
 
     private final KeyType type;
     private final KeyContent.Element element;
+    private final Optional<String> storedBytes;
     private final Messages texts;
     private final Optional<Consumer<Optional<String>>> change;
 
     /** @param change gets the new value, or nothing to remove the element; empty while nothing can be changed */
-    ElementRow(KeyType type, KeyContent.Element element, Messages texts, Optional<Consumer<Optional<String>>> change) {
+    ElementRow(
+            KeyType type,
+            KeyContent.Element element,
+            Optional<String> storedBytes,
+            Messages texts,
+            Optional<Consumer<Optional<String>>> change) {
         this.type = type;
         this.element = element;
+        this.storedBytes = storedBytes;
         this.texts = texts;
         this.change = change;
         getStyleClass().add("key-element");
@@ -54,6 +61,11 @@ final class ElementRow extends VBox {
             }
         });
         getChildren().setAll(line);
+        storedBytes.ifPresent(text -> {
+            CopyableText bytes = new CopyableText(text);
+            bytes.getStyleClass().addAll("mono", "key-stored");
+            getChildren().add(bytes);
+        });
     }
 
     private Label name() {

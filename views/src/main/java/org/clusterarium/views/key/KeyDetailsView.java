@@ -192,6 +192,7 @@ public final class KeyDetailsView extends VBox {
                             .add(new ElementRow(
                                     facts.type(),
                                     element,
+                                    words.storedBytes(element.value()),
                                     texts,
                                     viewModel.canChange().get()
                                             ? Optional.of(value -> viewModel.put(element, value))

@@ -143,10 +143,10 @@ final class RunningView extends VBox {
         Tone tone = isInDoubt || hasKeysLeft() ? Tone.WARN : tone(now);
         String remaining = isUncounted ? "uncounted" : "unsaved";
         String doubt = switch (operation.progress().state().verdict()) {
-case VERIFIED, NOT_SAVED -> remaining;
-case NOT_VERIFIED, UNFINISHED -> "unverified";
-case CHECK_FAILED -> "checkFailed";
-};
+            case VERIFIED, NOT_SAVED -> remaining;
+            case NOT_VERIFIED, UNFINISHED -> "unverified";
+            case CHECK_FAILED -> "checkFailed";
+        };
         String usual = hasKeysLeft() ? "keysLeft" : now.name().toLowerCase(Locale.ROOT);
         phase.setText(words.get("phase." + (isInDoubt ? doubt : usual)));
         phase.setTone(tone);

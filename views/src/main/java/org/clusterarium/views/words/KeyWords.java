@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.clusterarium.model.key.KeyChange;
 import org.clusterarium.model.key.KeyContent;
 import org.clusterarium.model.key.KeyDetails;
@@ -80,6 +81,11 @@ public final class KeyWords {
         return forms.size() != 1 || forms.getFirst().equals(List.of(KeyContent.Form.TEXT))
                 ? heading
                 : texts.get("first.as", heading, forms(forms.getFirst()));
+    }
+
+    /** The line that stands beside a decoded value; empty if the value is shown as it is stored. */
+    public Optional<String> storedBytes(KeyContent.Value value) {
+        return value.storedBytes().map(bytes -> texts.get("stored", bytes));
     }
 
     /** Describes nested formats, naming the innermost first because that is what users look for. */

@@ -229,6 +229,7 @@ public abstract class ServerCommand extends BaseCommand {
         if (parsed.password().isPresent()) {
             throw usageError(NO_PASSWORDS);
         }
+        requireNoStrayWord(texts);
         warnOfIgnoredDatabase(texts);
         List<NodeAddress> seeds = new ArrayList<>(parsed.seeds());
         if (host != null || port != null) {
@@ -256,6 +257,30 @@ public abstract class ServerCommand extends BaseCommand {
                 ask,
                 Optional.empty(),
                 new ConnectionRequest.SentinelLogin(sentinelUser, sentinelPasswordFile));
+    }
+
+    /** Any word could be a host name. Beside a full address, one without a port is a surplus argument, and must not get the password. */
+    private void requireNoStrayWord(List<String> texts) {
+        if (isServerNamed() || texts.stream().anyMatch(text -> text.contains(":"))) {
+            texts.stream().filter(text -> !text.contains(":")).findFirst().ifPresent(word -> {
+                throw usageError("Surplus argument: '" + word + "'. If it is a server, write it as HOST:PORT.");
+            });
+        }
+    }
+
+    /**
+     * For commands whose last word may look like an address: a word between the node and that word would be ignored without notice.
+     *
+     * @throws ParameterException if more than one word or option names the server
+     */
+    protected final List<String> requireOneSeed(List<String> seeds) {
+        if (seeds.size() > (isServerNamed() ? 0 : 1)) {
+            // parse them first, so that a password is refused and not printed
+            request(seeds);
+            throw usageError("Surplus argument: '" + seeds.getLast()
+                    + "'. This command takes one address, and works on one key or node.");
+        }
+        return seeds;
     }
 
     /** Whether this command works on the one database that an address names. */
@@ -295,9 +320,17 @@ public abstract class ServerCommand extends BaseCommand {
         return isAlone ? words : beforeLast(words);
     }
 
-    /** All words but the last. */
-    protected static List<String> beforeLast(List<String> words) {
-        return words.subList(0, words.size() - 1);
+    /**
+     * The addresses before the last word.
+     *
+     * @throws ParameterException if there are several, and none has a port
+     */
+    protected final List<String> beforeLast(List<String> words) {
+        List<String> seeds = words.subList(0, words.size() - 1);
+        if (seeds.size() > 1 && seeds.stream().noneMatch(seed -> seed.contains(":"))) {
+            throw usageError("Too many arguments. To name several servers, write each as HOST:PORT.");
+        }
+        return seeds;
     }
 
     private TlsSettings tls(boolean encrypted) {

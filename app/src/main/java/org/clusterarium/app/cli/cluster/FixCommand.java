@@ -1,6 +1,5 @@
 package org.clusterarium.app.cli.cluster;
 
-import org.clusterarium.app.cli.base.Verdicts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.clusterarium.app.cli.base.FixHints;
 import org.clusterarium.app.cli.base.HealthReport;
+import org.clusterarium.app.cli.base.Verdicts;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.session.ConnectionRequest;

@@ -1,16 +1,19 @@
 package org.clusterarium.app.cli.cluster;
 
-import org.clusterarium.app.cli.base.Verdicts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.app.cli.base.Verdicts;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.cli.operation.SlotMoveCommand;
@@ -19,6 +22,7 @@ import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.operation.run.StoredFactsReader.AbsentReplicas;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
+import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
@@ -48,6 +52,10 @@ import picocli.CommandLine.Parameters;
 /** The commands of {@code cluster} that change single nodes: their membership, role or configuration. */
 public final class NodeCommands {
     private NodeCommands() {}
+
+    private static Plan inOrder(List<Plan> parts) {
+        return parts.stream().reduce((first, next) -> next.after(first)).orElseThrow();
+    }
 
     /** {@code cluster add-node}. */
     @Command(name = "add-node", description = "Adds an empty server as a master or a replica.")
@@ -141,12 +149,12 @@ public final class NodeCommands {
     @Command(
             name = "remove-node",
             aliases = "del-node",
-            description = "Removes a server. First, other masters take its slots and replicas.")
+            description = "Removes servers. First, other masters take their slots and replicas.")
     public static final class Remove extends SlotMoveCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] NODE",
                 arity = "1..*",
-                description = "A node of the cluster, then the server to remove, by id or address.")
+                description = "One node of the cluster, then the servers to remove, by id or address.")
         private List<String> words = List.of();
 
         @Option(
@@ -162,12 +170,20 @@ public final class NodeCommands {
         @Option(names = "--shutdown", description = "Stop its process at the end.")
         private boolean shutdown;
 
-        /** Whether no server lists the one to remove, so that only this program has to forget it. */
-        private boolean isOnlyRemembered;
+        /** The named servers that no server lists, so that only this program has to forget them. */
+        private List<String> onlyRemembered = List.of();
 
         @Override
         protected ConnectionRequest servers() {
-            return request(seedsBeforeNode(words));
+            return request(
+                    words.size() == 1 ? seedsBeforeNode(words) : words.subList(0, words.size() - named().size()));
+        }
+
+        /** The servers to remove. The first of several words is the node to ask, unless an option names one. */
+        private List<String> named() {
+            return words.stream()
+                    .skip(words.size() == 1 || isServerNamed() ? 0 : 1)
+                    .toList();
         }
 
         @Override
@@ -177,48 +193,63 @@ public final class NodeCommands {
 
         @Override
         protected PreviewedPlan plan(Surveyed cluster) {
-            String named = words.getLast();
             AbsentReplicas absent = cluster.session().absentReplicas(environment.knownServers());
-            isOnlyRemembered =
-                    absent.silent().contains(named) || absent.masters().contains(named);
-            if (shutdown && absent.masters().contains(named)) {
-                throw usageError(named + " is a master of its own now, and clients may use it. Leave out --shutdown to"
-                        + " forget it. If you no longer need it, stop it yourself.");
+            onlyRemembered = named().stream()
+                    .distinct()
+                    .filter(one ->
+                            absent.silent().contains(one) || absent.masters().contains(one))
+                    .toList();
+            List<Plan> parts = new ArrayList<>();
+            for (String named : onlyRemembered) {
+                if (shutdown && absent.masters().contains(named)) {
+                    throw usageError(
+                            named + " is a master of its own now, and clients may use it. Leave out --shutdown to"
+                                    + " forget it. If you no longer need it, stop it yourself.");
+                }
+                parts.add(RemoveNodePlanner.forget(cluster.picture(), address(named)));
             }
-            if (isOnlyRemembered) {
-                return cluster.with(RemoveNodePlanner.forget(cluster.picture(), address(named)));
+            List<NodeId> members = named().stream()
+                    .filter(one -> !onlyRemembered.contains(one))
+                    .map(cluster::node)
+                    .toList();
+            if (!members.isEmpty()) {
+                parts.add(RemoveNodePlanner.plan(
+                        cluster.picture(), new RemoveNodeRequest(members, measure, hard, shutdown)));
             }
-            return cluster.with(RemoveNodePlanner.plan(
-                    cluster.picture(), new RemoveNodeRequest(cluster.node(named), measure, hard, shutdown)));
+            return cluster.with(inOrder(parts));
         }
 
         @Override
         protected int perform(Session session, PreviewedPlan planned) throws IOException {
             int exit = super.perform(session, planned);
             if (Verdicts.isOk(exit) && !dryRun) {
-                dropSeed(session, planned);
+                dropSeeds(session, planned);
             }
             return exit;
         }
 
-        private void dropSeed(Session session, PreviewedPlan planned) {
+        private void dropSeeds(Session session, PreviewedPlan planned) {
             ClusterTopology before = planned.survey().picture().topology();
             Function<ClusterNode, NodeAddress> reachable = node -> session.gateway()
                     .routes()
                     .reachable(node.id(), node.address())
                     .withoutBus();
-            NodeAddress removed = isOnlyRemembered
-                    ? address(words.getLast()).withoutBus()
-                    : reachable.apply(
-                            before.node(session.node(words.getLast(), before)).orElseThrow());
+            List<NodeAddress> removed = named().stream()
+                    .map(named -> onlyRemembered.contains(named)
+                            ? address(named).withoutBus()
+                            : reachable.apply(
+                                    before.node(session.node(named, before)).orElseThrow()))
+                    .toList();
             List<NodeAddress> remaining = before.nodes().stream()
                     .filter(ClusterNode::isUsable)
                     .map(reachable)
-                    .filter(address -> !address.equals(removed))
+                    .filter(address -> !removed.contains(address))
                     .toList();
             try {
-                environment.dropSeed(
-                        removed, remaining, environment.settings(servers()).ssh());
+                for (NodeAddress seed : removed) {
+                    environment.dropSeed(
+                            seed, remaining, environment.settings(servers()).ssh());
+                }
             } catch (IOException e) {
                 console.warn("the node is removed, but a saved connection still names it: " + Failures.message(e));
             }
@@ -230,6 +261,10 @@ public final class NodeCommands {
         @Override
         protected Session open(ConnectionRequest request) throws IOException {
             Session session = super.open(request);
+            // outside a cluster, servers that do not know each other must all be named
+            if (session.topology().has(Capability.BUS)) {
+                requireOneSeed(seedsBeforeNode(words()));
+            }
             AbsentReplicas absent = session.absentReplicas(environment.knownServers());
             // they take part only if the user names them: a master may be separate on purpose, and a server that was
             // gone for long may be another one
@@ -239,6 +274,8 @@ public final class NodeCommands {
                     .toList();
             return named.isEmpty() ? session.with(absent) : session.with(absent).with(named);
         }
+
+        abstract List<String> words();
 
         /** The servers whose roles the command line names, as typed. */
         abstract List<String> namedServers();
@@ -264,6 +301,11 @@ public final class NodeCommands {
         @Override
         protected ConnectionRequest servers() {
             return request(seedsBeforeNode(words));
+        }
+
+        @Override
+        List<String> words() {
+            return words;
         }
 
         @Override
@@ -307,6 +349,11 @@ public final class NodeCommands {
         @Override
         protected ConnectionRequest servers() {
             return request(seedsBeforeNode(words));
+        }
+
+        @Override
+        List<String> words() {
+            return words;
         }
 
         @Override
@@ -379,14 +426,14 @@ public final class NodeCommands {
     @Command(
             name = "set-config",
             description = {
-                "Sets a configuration option on all nodes, or on some.",
-                "Nodes that have a configuration file also save it there."
+                "Sets configuration options on all nodes, or on some, in the order that you give.",
+                "Nodes that have a configuration file also save them there."
             })
     public static final class SetConfig extends OperationCommand {
         @Parameters(
                 paramLabel = "[HOST:PORT] OPTION=VALUE",
                 arity = "1..*",
-                description = "A node of the deployment, then the option, such as: maxmemory=4gb")
+                description = "A node of the deployment, then the options, such as: maxmemory=4gb")
         private List<String> words = List.of();
 
         @Option(
@@ -398,26 +445,43 @@ public final class NodeCommands {
 
         @Override
         protected ConnectionRequest servers() {
-            if (!words.getLast().matches("(?s)[\\w.-]+=.*")) {
-                throw usageError("The option comes last, as OPTION=VALUE: " + words.getLast());
+            return request(words.subList(0, words.size() - settings().size()));
+        }
+
+        /** The options with their values, in the order of the command line. */
+        private Map<String, String> settings() {
+            Predicate<String> isSetting = word -> word.matches("(?s)[\\w.-]+=.*");
+            if (!isSetting.test(words.getLast())) {
+                throw usageError("The options come last, as OPTION=VALUE. Put a value with spaces in quotes.");
             }
-            return request(beforeLast(words));
+            Map<String, String> settings = new LinkedHashMap<>();
+            for (String word : words.stream().dropWhile(isSetting.negate()).toList()) {
+                String[] setting = word.split("=", 2);
+                if (!isSetting.test(word)) {
+                    throw usageError("Only OPTION=VALUE can follow an option. Put a value with spaces in quotes.");
+                } else if (settings.put(setting[0].toLowerCase(Locale.ROOT), setting[1]) != null) {
+                    throw usageError("The option " + setting[0] + " is given twice.");
+                }
+            }
+            return settings;
         }
 
         @Override
         protected PreviewedPlan plan(Surveyed cluster) {
             Set<NodeId> chosen = nodes.stream().map(cluster::node).collect(Collectors.toSet());
             Predicate<NodeId> isChosen = node -> chosen.isEmpty() || chosen.contains(node);
-            String[] setting = words.getLast().split("=", 2);
-            return cluster.with(ConfigurationChange.plan(
-                    cluster.session().gateway().forPolling(),
-                    cluster.picture(),
-                    cluster.session().answers().stream()
-                            .filter(answer -> isChosen.test(answer.id().orElseThrow()))
-                            .toList(),
-                    isChosen,
-                    setting[0].toLowerCase(Locale.ROOT),
-                    setting[1]));
+            List<NodeObservation> answers = cluster.session().answers().stream()
+                    .filter(answer -> isChosen.test(answer.id().orElseThrow()))
+                    .toList();
+            return cluster.with(inOrder(settings().entrySet().stream()
+                    .map(setting -> ConfigurationChange.plan(
+                            cluster.session().gateway().forPolling(),
+                            cluster.picture(),
+                            answers,
+                            isChosen,
+                            setting.getKey(),
+                            setting.getValue()))
+                    .toList()));
         }
     }
 }

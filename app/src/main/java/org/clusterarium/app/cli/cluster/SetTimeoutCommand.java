@@ -1,7 +1,5 @@
 package org.clusterarium.app.cli.cluster;
 
-import org.clusterarium.app.cli.base.Verdicts;
-import org.clusterarium.model.operation.ResultVerdict;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.ServerCommand;
+import org.clusterarium.app.cli.base.Verdicts;
 import org.clusterarium.app.engine.operation.preflight.Rights;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.ResultVerdict;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.Capability;
@@ -39,9 +39,9 @@ public final class SetTimeoutCommand extends ServerCommand {
             "not all nodes have answered in time, so some may have the new timeout and others the old one. Run clusterarium"
                     + " cluster set-timeout again.";
     /** A server that was started without a configuration file has no place to save the timeout. */
-private static final String NO_FILE = "without a config file";
+    private static final String NO_FILE = "without a config file";
 
-private static final NodeReply OK = NodeReply.Text.of("OK");
+    private static final NodeReply OK = NodeReply.Text.of("OK");
 
     @Parameters(
             paramLabel = "[HOST:PORT] MILLIS",
@@ -77,14 +77,18 @@ private static final NodeReply OK = NodeReply.Text.of("OK");
         try (SafeStop ignored = new SafeStop(() -> {}, INTERRUPTED)) {
             change(session, before, millis);
             Map<NodeAddress, NodeReply> unsaved = new LinkedHashMap<>();
-nodes.forEach(node -> unsaved.put(node, session.ask(node, "CONFIG", "REWRITE")));
-unsaved.values().removeIf(OK::equals);
-ResultVerdict verdict = unsaved.values().stream().allMatch(reply -> reply.complaint().contains(NO_FILE)) ? ResultVerdict.VERIFIED : ResultVerdict.NOT_SAVED;
-printResult(millis, before, List.copyOf(unsaved.keySet()), verdict);
-return Verdicts.exitCode(verdict);
-} }
+            nodes.forEach(node -> unsaved.put(node, session.ask(node, "CONFIG", "REWRITE")));
+            unsaved.values().removeIf(OK::equals);
+            ResultVerdict verdict = unsaved.values().stream()
+                            .allMatch(reply -> reply.complaint().contains(NO_FILE))
+                    ? ResultVerdict.VERIFIED
+                    : ResultVerdict.NOT_SAVED;
+            printResult(millis, before, List.copyOf(unsaved.keySet()), verdict);
+            return Verdicts.exitCode(verdict);
+        }
+    }
 
-/** Returns the addresses of all nodes. Refuses unless this is a cluster, every node answers, and the user may run the CONFIG commands. */
+    /** Returns the addresses of all nodes. Refuses unless this is a cluster, every node answers, and the user may run the CONFIG commands. */
     private static List<NodeAddress> requireAll(Session session) {
         if (!session.topology().has(Capability.BUS)) {
             throw new RefusedException(PlanObstacle.NO_CLUSTER);
@@ -141,7 +145,8 @@ return Verdicts.exitCode(verdict);
         return new RefusedException(refused.getMessage() + rest, refused.reason());
     }
 
-    private void printResult(long millis, Map<NodeAddress, String> before, List<NodeAddress> unsaved, ResultVerdict verdict) {
+    private void printResult(
+            long millis, Map<NodeAddress, String> before, List<NodeAddress> unsaved, ResultVerdict verdict) {
         console.printResult(
                 () -> new Document(
                         true,
@@ -154,8 +159,11 @@ return Verdicts.exitCode(verdict);
                     before.forEach((node, old) ->
                             console.println(node.hostAndPort() + ": " + old + " ms before, now " + millis + " ms"));
                     if (!unsaved.isEmpty()) {
-                        console.println("These nodes could not save the setting, and will lose it at their next restart:  "
-                                + unsaved.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
+                        console.println(
+                                "These nodes could not save the setting, and will lose it at their next restart:  "
+                                        + unsaved.stream()
+                                                .map(NodeAddress::hostAndPort)
+                                                .collect(Collectors.joining(", ")));
                     }
                     console.println(Verdicts.mark(verdict) + " All nodes have the same node timeout.");
                 });

@@ -83,7 +83,10 @@ public final class EditKeyCommand extends KeyCommand {
         if (changes.expire != null && changes.expire < 1) {
             throw usageError("--expire needs at least 1 second. --persist lets a key never expire.");
         }
-        ConnectionRequest request = request(key.seeds());
+        if (key.element.isPresent() && !changes.delete && changes.value == null) {
+            throw usageError("--element works only with --delete and --set. The other options change the whole key.");
+        }
+        ConnectionRequest request = request(requireOneSeed(key.seeds()));
         KeyService service = service(request, ConnectionMode.OPERATE, confirmation.name);
         KeyDetails details = await(service.describe(key.id()));
 

@@ -103,7 +103,7 @@ public abstract class KeyCommand extends ServerCommand {
         }
 
         List<String> seeds() {
-            return beforeLast(words);
+            return words.subList(0, words.size() - 1);
         }
     }
 
@@ -126,7 +126,7 @@ public abstract class KeyCommand extends ServerCommand {
 
         @Override
         protected int run() throws IOException {
-            KeyService service = service(request(key.seeds()), ConnectionMode.OBSERVE, "");
+            KeyService service = service(request(requireOneSeed(key.seeds())), ConnectionMode.OBSERVE, "");
             KeyDetails details = await(service.describe(key.id()));
             if (details.facts().isEmpty()) {
                 console.printResult(
@@ -172,6 +172,7 @@ public abstract class KeyCommand extends ServerCommand {
                         ? value
                         : value.substring(0, MAX_VALUE_LENGTH) + "… (--json shows more)";
                 console.println((hasName ? element.name() + "  " : "") + shown);
+                words.storedBytes(element.value()).ifPresent(bytes -> console.println("  " + bytes));
             }
             String gap = words.gap(type, content);
             if (!gap.isEmpty()) {
@@ -196,6 +197,7 @@ public abstract class KeyCommand extends ServerCommand {
                     .map(one -> new Element(
                             one.name(),
                             one.value().text(),
+                            one.value().storedBytes(),
                             one.value().isWhole(),
                             one.value().forms()))
                     .toList();
@@ -212,7 +214,8 @@ public abstract class KeyCommand extends ServerCommand {
 
     record Facts(String type, long bytes, long size, String encoding, OptionalLong ttlMillis) {}
 
-    record Element(String name, String value, boolean isWhole, List<? extends Enum<?>> forms) {}
+    record Element(
+            String name, String value, Optional<String> stored, boolean isWhole, List<? extends Enum<?>> forms) {}
 
     /** {@code cluster keys}. */
     @Command(

@@ -1,7 +1,5 @@
 package org.clusterarium.app.cli.migrate;
 
-import org.clusterarium.app.cli.base.Verdicts;
-import org.clusterarium.model.operation.ResultVerdict;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.app.cli.base.Verdicts;
 import org.clusterarium.app.engine.connect.SystemCommands;
 import org.clusterarium.app.engine.migration.MigrationService;
 import org.clusterarium.app.engine.migration.Side;
@@ -27,6 +26,7 @@ import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.operation.ResultVerdict;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.views.words.MigrationWords;
 import org.jspecify.annotations.Nullable;
@@ -111,19 +111,22 @@ final class MigrateJob {
         List<Notice> notes = work.get();
         notes.forEach(note -> printLines(List.of("[NOTE] " + words.of(note))));
         boolean staysClosed = command.reopen && notes.stream().anyMatch(note -> note.kind() == Kind.STILL_READ_ONLY);
-ResultVerdict verdict = staysClosed && Notice.areVerified(notes) ? ResultVerdict.NOT_VERIFIED : Notice.verdict(notes);
-boolean isVerified = verdict == ResultVerdict.VERIFIED;
-String checks = notes.stream().anyMatch(note -> note.kind() == Kind.REOPENED)
+        ResultVerdict verdict =
+                staysClosed && Notice.areVerified(notes) ? ResultVerdict.NOT_VERIFIED : Notice.verdict(notes);
+        boolean isVerified = verdict == ResultVerdict.VERIFIED;
+        String checks = notes.stream().anyMatch(note -> note.kind() == Kind.REOPENED)
                 ? ""
                 : " Checked: its keys, its login and its files are gone."
                         + (command.reopen ? " The users have their previous rights." : "");
         console.printResult(
                 () -> new FinishedDocument(
-                        verdict.isOk(), isVerified, notes.stream().map(this::note).toList()),
-                () -> console.println(Verdicts.mark(verdict) + " The migration is finished." + (isVerified ? checks : ""))); return Verdicts.exitCode(verdict);
+                        verdict.isOk(),
+                        isVerified,
+                        notes.stream().map(this::note).toList()),
+                () -> console.println(
+                        Verdicts.mark(verdict) + " The migration is finished." + (isVerified ? checks : "")));
+        return Verdicts.exitCode(verdict);
     }
-
-
 
     private int follow(Migration migration, MigrationPreview preview, boolean switches) {
         CompletableFuture<Void> ended = migration.ended().toCompletableFuture();
@@ -174,19 +177,21 @@ String checks = notes.stream().anyMatch(note -> note.kind() == Kind.REOPENED)
                 return console.failed(sentence(failure.get()) + System.lineSeparator() + nextSteps);
             }
             return printEnd(preview, last, switches, nextSteps);
-}
+        }
     }
 
     private int printEnd(MigrationPreview preview, MigrationStatus last, boolean switches, String nextSteps) {
-boolean hasSwitched = last.pauseMillis().isPresent();
-ResultVerdict verdict = hasSwitched ? Notice.verdict(last.notes()) : ResultVerdict.UNFINISHED;
-// a migration that only follows runs until it is stopped, so that is no failure
-int exit = hasSwitched || switches ? Verdicts.exitCode(verdict) : 0;
-console.printResult(() -> document(Verdicts.isOk(exit), preview, Optional.of(last)), () -> console.println(Verdicts.mark(verdict) + " " + nextSteps));
-return exit;
-}
+        boolean hasSwitched = last.pauseMillis().isPresent();
+        ResultVerdict verdict = hasSwitched ? Notice.verdict(last.notes()) : ResultVerdict.UNFINISHED;
+        // a migration that only follows runs until it is stopped, so that is no failure
+        int exit = hasSwitched || switches ? Verdicts.exitCode(verdict) : 0;
+        console.printResult(
+                () -> document(Verdicts.isOk(exit), preview, Optional.of(last)),
+                () -> console.println(Verdicts.mark(verdict) + " " + nextSteps));
+        return exit;
+    }
 
-private static Optional<Notice> failure(CompletableFuture<Void> switched) {
+    private static Optional<Notice> failure(CompletableFuture<Void> switched) {
         return switched.handle((done, why) -> why != null && Failures.cause(why) instanceof MigrationException known
                         ? Optional.of(known.notice())
                         : Optional.<Notice>empty())
@@ -259,7 +264,8 @@ private static Optional<Notice> failure(CompletableFuture<Void> switched) {
                         preview.notices().stream(), status.stream().flatMap(last -> last.notes().stream()))
                 .map(this::note)
                 .toList();
-        return new Document(isOk,
+        return new Document(
+                isOk,
                 notes,
                 status.map(MigrationStatus::from).orElse(preview.from().name()),
                 status.map(MigrationStatus::to).orElse(preview.to().name()),

@@ -1,7 +1,5 @@
 package org.clusterarium.app.cli.operation;
 
-import org.clusterarium.app.cli.base.Verdicts;
-import org.clusterarium.model.operation.ResultVerdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.base.FixHints;
+import org.clusterarium.app.cli.base.Verdicts;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
 import org.clusterarium.app.engine.operation.backup.BackupFiles;
 import org.clusterarium.app.engine.operation.run.OperationListener;
@@ -32,6 +31,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Remedy;
+import org.clusterarium.model.operation.ResultVerdict;
 import org.clusterarium.model.operation.Suspensions;
 import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
@@ -118,11 +118,12 @@ final class OperationReport implements OperationListener {
                             && state.operation().plan().mayLeaveStrayKeys()
                     ? strayKeys(session)
                     : List.of();
-            ResultVerdict verdict = strays.isEmpty() || !state.verdict().isOk() ? state.verdict() : ResultVerdict.CHECK_FAILED;
-printResult(state, verdict, run.journal(), run.progress().problem());
-strays.forEach(console::warn);
-return Verdicts.exitCode(verdict);
-}
+            ResultVerdict verdict =
+                    strays.isEmpty() || !state.verdict().isOk() ? state.verdict() : ResultVerdict.CHECK_FAILED;
+            printResult(state, verdict, run.journal(), run.progress().problem());
+            strays.forEach(console::warn);
+            return Verdicts.exitCode(verdict);
+        }
     }
 
     /** Cancels an operation that failed before its first change, so that it does not block the next one. */
@@ -276,8 +277,6 @@ return Verdicts.exitCode(verdict);
                                 .isPresent()));
             }
         }
-
-        
     }
 
     private void printNotes(OperationState state) {
@@ -294,19 +293,16 @@ return Verdicts.exitCode(verdict);
         }
     }
 
-
-
     private boolean knowsMovedKeys(OperationState state) {
         return !spansFailover && !state.isOutdated() && !state.mayMiscountKeys();
     }
 
-private static String mark(OperationState state, ResultVerdict verdict) {
-if (state.phase() == OperationPhase.DONE && state.isPartialRollback()) {
-return "[WARNING] Undone in part:";
-}
-return verdict == state.verdict() ? Verdicts.mark(verdict) : "[WARNING] Done, but keys stay on wrong nodes:";
-}
-
+    private static String mark(OperationState state, ResultVerdict verdict) {
+        if (state.phase() == OperationPhase.DONE && state.isPartialRollback()) {
+            return "[WARNING] Undone in part:";
+        }
+        return verdict == state.verdict() ? Verdicts.mark(verdict) : "[WARNING] Done, but keys stay on wrong nodes:";
+    }
 
     private static String nextSteps(OperationState state, boolean isBlocked) {
         if (!state.losses().isEmpty()) {
@@ -451,14 +447,16 @@ return verdict == state.verdict() ? Verdicts.mark(verdict) : "[WARNING] Done, bu
         return names.isEmpty() ? "" : ": " + String.join(", ", names) + (stray.keys() > names.size() ? ", …" : "");
     }
 
-    private Document document(OperationState state, ResultVerdict verdict, Path journal, double seconds, Optional<Reason> obstacle) {
+    private Document document(
+            OperationState state, ResultVerdict verdict, Path journal, double seconds, Optional<Reason> obstacle) {
         List<Failure> failures = new ArrayList<>();
         for (OperationStep step : state.steps(StepStatus.FAILED)) {
             Reason reason = reason(state, step);
             failures.add(new Failure(step.number(), reason.what(), names.in(reason.text()), Remedy.of(reason)));
         }
         return new Document(
-                verdict.isOk(), verdict.isOk() && state.isVerified(),
+                verdict.isOk(),
+                verdict.isOk() && state.isVerified(),
                 texts(state.checks()),
                 texts(state.unverifiedReasons()),
                 state.phase(),

@@ -47,7 +47,16 @@ public abstract class SentinelCommand extends OperationCommand {
 
     @Override
     protected ConnectionRequest servers() {
-        return request(seeds());
+        ConnectionRequest request = request(seeds());
+        requireArguments();
+        return request;
+    }
+
+    /** Checks the words after the addresses. Most commands take at most the name of a master. */
+    void requireArguments() {
+        if (rest().size() > 1) {
+            throw usageError("Too many arguments: this command works on one master.");
+        }
     }
 
     @Override
@@ -214,13 +223,12 @@ public abstract class SentinelCommand extends OperationCommand {
         }
 
         @Override
-        protected ConnectionRequest servers() {
+        void requireArguments() {
             if (rest().size() != 3 || !rest().get(2).matches("[0-9]{1,9}")) {
                 throw usageError("A name, an address and a quorum are needed, such as mymaster 10.0.0.1:6379 2.");
             }
             // reject a malformed address before connecting
             server();
-            return super.servers();
         }
 
         private NodeAddress server() {
@@ -287,11 +295,10 @@ public abstract class SentinelCommand extends OperationCommand {
         }
 
         @Override
-        protected ConnectionRequest servers() {
+        void requireArguments() {
             if (rest().size() != 3) {
                 throw usageError("A name, an option and a value are needed, such as mymaster quorum 2.");
             }
-            return super.servers();
         }
 
         @Override

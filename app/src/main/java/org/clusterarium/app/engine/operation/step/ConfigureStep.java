@@ -46,8 +46,13 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
 
     /** Watches the node for harm from the new value, and undoes it if needed. Ignores stop requests, so that no harmful value stays set. */
     private void watch(StepIo io, SettingTrial trial) {
-        // only the first node is watched for a while; one poll of each other node keeps a large cluster quick
-        boolean isFirst = io.context().plan().steps().getFirst().equals(step);
+        // only the first node of each option is watched for a while; one poll of each other node keeps a large cluster
+        // quick
+        boolean isFirst = io.context().plan().steps().stream()
+                .filter(other -> other instanceof PlanStep.Configure set
+                        && set.parameter().equals(step.parameter()))
+                .limit(1)
+                .anyMatch(step::equals);
         for (long left = isFirst ? SettingTrial.WATCH_MILLIS : 0; ; left -= StepIo.POLL_INTERVAL.toMillis()) {
             Optional<Reason> harm = trial.harm(io.ask(step.node(), SettingTrial.QUESTIONS));
             if (harm.isPresent()) {

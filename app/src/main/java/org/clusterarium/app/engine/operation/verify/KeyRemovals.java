@@ -2,10 +2,10 @@ package org.clusterarium.app.engine.operation.verify;
 
 import java.util.List;
 import java.util.Set;
-import org.clusterarium.model.operation.Verification;
-import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -52,14 +52,16 @@ record KeyRemovals(long deletes, long others, long expired, long evicted, boolea
             long expired = more(earlier, "expired_keys");
             long evicted = more(earlier, "evicted_keys");
             long deletes = moreCalls(earlier, Set.of("del", "unlink"));
-            long others = moreCalls(earlier, REMOVING) + more(earlier, "expired_subkeys") + more(earlier, "expired_fields");
+            long others =
+                    moreCalls(earlier, REMOVING) + more(earlier, "expired_subkeys") + more(earlier, "expired_fields");
             // the calls of INFO grow with each reading, unless CONFIG RESETSTAT has cleared all counters
             boolean areCounted = earlier.calls("info") > 0 && calls("info") > earlier.calls("info");
             if (expired < 0 || evicted < 0 || deletes < 0 || others < 0) {
                 return UNKNOWN;
             }
             return areCounted
-                    ? new KeyRemovals(deletes, others, expired, evicted, moreCalls(earlier, Set.of("flushall", "flushdb")) == 0)
+                    ? new KeyRemovals(
+                            deletes, others, expired, evicted, moreCalls(earlier, Set.of("flushall", "flushdb")) == 0)
                     : new KeyRemovals(0, 0, expired, evicted, false);
         }
 
@@ -68,7 +70,9 @@ record KeyRemovals(long deletes, long others, long expired, long evicted, boolea
         }
 
         private long moreCalls(Counters earlier, Set<String> names) {
-            return names.stream().mapToLong(name -> calls(name) - earlier.calls(name)).sum();
+            return names.stream()
+                    .mapToLong(name -> calls(name) - earlier.calls(name))
+                    .sum();
         }
 
         private long calls(String command) {

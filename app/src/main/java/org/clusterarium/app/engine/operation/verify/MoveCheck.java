@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -47,7 +46,7 @@ public final class MoveCheck {
     private List<Verification> latest = List.of();
     private boolean wasComplete;
     private Optional<KeyRemovals.Counters> sourceBefore = Optional.empty();
-private Optional<KeyRemovals.Counters> targetBefore = Optional.empty();
+    private Optional<KeyRemovals.Counters> targetBefore = Optional.empty();
 
     private Optional<Verification> preparationFailure = Optional.empty();
 
@@ -61,10 +60,10 @@ private Optional<KeyRemovals.Counters> targetBefore = Optional.empty();
         this.move = move;
         this.databases = databases;
         prepare(() -> {
-// read first, so that the counters cover every key that goes after it was counted
-sourceBefore = Optional.of(counters(move.source()));
-counts.putAll(count(move.source(), move.slots()));
-});
+            // read first, so that the counters cover every key that goes after it was counted
+            sourceBefore = Optional.of(counters(move.source()));
+            counts.putAll(count(move.source(), move.slots()));
+        });
     }
 
     private void prepare(Runnable part) {
@@ -117,14 +116,13 @@ counts.putAll(count(move.source(), move.slots()));
         });
     }
 
-private KeyRemovals.Counters counters(NodeId node) {
-return KeyRemovals.read(reader, reader.routes().addressOf(node));
-}
+    private KeyRemovals.Counters counters(NodeId node) {
+        return KeyRemovals.read(reader, reader.routes().addressOf(node));
+    }
 
-private KeyRemovals removalsAt(NodeId node, Optional<KeyRemovals.Counters> before) {
-return before.map(earlier -> counters(node).since(earlier)).orElse(KeyRemovals.UNKNOWN);
-}
-
+    private KeyRemovals removalsAt(NodeId node, Optional<KeyRemovals.Counters> before) {
+        return before.map(earlier -> counters(node).since(earlier)).orElse(KeyRemovals.UNKNOWN);
+    }
 
     private KeySample takeSample() {
         NodeAddress source = reader.routes().addressOf(move.source());
@@ -228,7 +226,12 @@ return before.map(earlier -> counters(node).since(earlier)).orElse(KeyRemovals.U
             long now = found.values().stream().mapToLong(Long::longValue).sum();
             if (now < before) {
                 // the counters of the old target are gone, but clients that delete keys do so at the source too
-return List.of(replaced, removalsAt(move.source(), sourceBefore).judge(Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now), before - now));
+                return List.of(
+                        replaced,
+                        removalsAt(move.source(), sourceBefore)
+                                .judge(
+                                        Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now),
+                                        before - now));
             }
             return found.entrySet().containsAll(counts.entrySet()) ? List.of() : List.of(replaced);
         } catch (ServerReader.NoAnswer silence) {
@@ -273,16 +276,20 @@ return List.of(replaced, removalsAt(move.source(), sourceBefore).judge(Verificat
                 names.missingAt(reader, reader.routes().addressOf(move.target()), KeySample.Key::database);
         boolean hasShrunk = now + missing.size() / 2 < before;
         if (now >= before && missing.isEmpty()) {
-return Verification.passed(PlanObstacle.CHECKED_KEYS, before, (long) names.keys().size());
-}
-Verification doubt = names.judge(missing, hasShrunk).orElse(Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));
-KeyRemovals removals = removalsAt(move.source(), sourceBefore).plus(removalsAt(move.target(), targetBefore).atTarget());
-long gone = Math.max(before - now, missing.size());
-return doubt.outcome() != Verification.Outcome.FAILED && removals.explain(gone, missing.size())
- ? Verification.passed(PlanObstacle.CHECKED_REMOVALS, now, gone) : removals.judge(doubt, gone);
-}
+            return Verification.passed(
+                    PlanObstacle.CHECKED_KEYS, before, (long) names.keys().size());
+        }
+        Verification doubt = names.judge(missing, hasShrunk)
+                .orElse(Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));
+        KeyRemovals removals = removalsAt(move.source(), sourceBefore)
+                .plus(removalsAt(move.target(), targetBefore).atTarget());
+        long gone = Math.max(before - now, missing.size());
+        return doubt.outcome() != Verification.Outcome.FAILED && removals.explain(gone, missing.size())
+                ? Verification.passed(PlanObstacle.CHECKED_REMOVALS, now, gone)
+                : removals.judge(doubt, gone);
+    }
 
-/** The key count of each non-empty slot and database, in slot order. */
+    /** The key count of each non-empty slot and database, in slot order. */
     private Map<SlotPlace, Long> count(NodeId node, SlotSet slots) {
         int[] numbers = slots.stream().toArray();
         List<NodeCommand> questions = IntStream.of(numbers)

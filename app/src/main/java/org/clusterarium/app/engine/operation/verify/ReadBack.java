@@ -41,7 +41,7 @@ public final class ReadBack {
     private final PlanStep step;
     private final SentinelReadBack sentinels;
     private Supplier<Verification> importCheck = () -> VIEWS;
-private final Map<NodeAddress, KeyRemovals.Counters> countersBefore = new HashMap<>();
+    private final Map<NodeAddress, KeyRemovals.Counters> countersBefore = new HashMap<>();
 
     /** @param before the deployment when the operation began, or was resumed */
     public ReadBack(ServerReader reader, ClusterTopology before, PlanStep step) {
@@ -51,27 +51,33 @@ private final Map<NodeAddress, KeyRemovals.Counters> countersBefore = new HashMa
         sentinels = new SentinelReadBack(reader);
         if (step instanceof PlanStep.ImportKeys keys) {
             try {
-readCounters(keys.source());
-masters().forEach(this::readCounters);
-KeySample sample = sampleOfSource(keys);
+                readCounters(keys.source());
+                masters().forEach(this::readCounters);
+                KeySample sample = sampleOfSource(keys);
                 importCheck = () -> checkImport(keys, sample);
             } catch (ServerReader.NoAnswer silence) {
-                importCheck = silence::result; } } else if (step instanceof PlanStep.RestoreData) {
-masters().forEach(this::readCounters);
-} }
+                importCheck = silence::result;
+            }
+        } else if (step instanceof PlanStep.RestoreData) {
+            masters().forEach(this::readCounters);
+        }
+    }
 
-private List<NodeAddress> masters() {
-return (before.has(Capability.SLOTS) ? before.owners() : before.masters()).stream().map(master -> reader.routes().addressOf(master.id())).toList();
-}
+    private List<NodeAddress> masters() {
+        return (before.has(Capability.SLOTS) ? before.owners() : before.masters())
+                .stream().map(master -> reader.routes().addressOf(master.id())).toList();
+    }
 
-private void readCounters(NodeAddress server) {
-countersBefore.put(server, KeyRemovals.read(reader, server));
-}
+    private void readCounters(NodeAddress server) {
+        countersBefore.put(server, KeyRemovals.read(reader, server));
+    }
 
-/** What clients and expiry can have removed since the step began. */
-private KeyRemovals removals() {
-return countersBefore.entrySet().stream().map(server -> KeyRemovals.read(reader, server.getKey()).since(server.getValue())).reduce(KeyRemovals.NONE, KeyRemovals::plus);
-}
+    /** What clients and expiry can have removed since the step began. */
+    private KeyRemovals removals() {
+        return countersBefore.entrySet().stream()
+                .map(server -> KeyRemovals.read(reader, server.getKey()).since(server.getValue()))
+                .reduce(KeyRemovals.NONE, KeyRemovals::plus);
+    }
 
     /**
      * Call it when the step is complete.
@@ -233,14 +239,19 @@ return countersBefore.entrySet().stream().map(server -> KeyRemovals.read(reader,
                         .missingAt(reader, reader.routes().addressOf(master.id()), key -> step.into())
                         .stream())
                 .toList();
-        return sample.judge(missing, true).map(doubt -> removals().judge(doubt, missing.size())).orElse(Verification.passed(PlanObstacle.CHECKED_IMPORT, (long)
-                sample.keys().size()));
+        return sample.judge(missing, true)
+                .map(doubt -> removals().judge(doubt, missing.size()))
+                .orElse(Verification.passed(
+                        PlanObstacle.CHECKED_IMPORT, (long) sample.keys().size()));
     }
 
     private Verification checkRestore(long sentKeys) {
-        long keys = masters().stream().mapToLong(master -> reader.info(master).keys()).sum();
-return keys >= sentKeys
+        long keys = masters().stream()
+                .mapToLong(master -> reader.info(master).keys())
+                .sum();
+        return keys >= sentKeys
                 ? Verification.passed(PlanObstacle.CHECKED_RESTORE, sentKeys)
-                : removals().judge(Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, sentKeys, keys), sentKeys - keys);
+                : removals()
+                        .judge(Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, sentKeys, keys), sentKeys - keys);
     }
 }
