@@ -86,7 +86,9 @@ class MoverKillTest {
         }
         Program.Outcome end = program.run(resume(source, random.nextInt(3) == 0));
         story.add("end: " + end);
-        assertThat(end.code()).as(() -> tell(story, program, wholeness)).isZero();
+        assertThat(end.code())
+                .as(() -> tell(story, program, wholeness))
+                .isEqualTo(end.output().contains("Done, not verified") ? 5 : 0);
         cluster.awaitAgreement();
         return killed;
     }

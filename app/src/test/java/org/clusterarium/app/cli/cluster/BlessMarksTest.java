@@ -22,14 +22,14 @@ class BlessMarksTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "return {'0', {}}; [OK]; Not verified",
-                "return {'0', {'{bar}'}}; [OK]; Not verified",
-                "if ARGV[1] == '0' then return {'7', {'{bar}'}} end return {'0', {'{b}1'}}; had a BLESS mark, which MIGRATE drops. Set; [OK]",
-                "return {'7', {}}; did not show whether; [OK]",
-                "return redis.error_reply('NOPERM no permissions'); did not show whether; [OK]"
+                "return {'0', {}}; [OK]; Not verified; 0",
+                "return {'0', {'{bar}'}}; [OK]; Not verified; 0",
+                "if ARGV[1] == '0' then return {'7', {'{bar}'}} end return {'0', {'{b}1'}}; had a BLESS mark, which MIGRATE drops. Set; [OK]; 1",
+                "return {'7', {}}; did not show whether; [OK]; 5",
+                "return redis.error_reply('NOPERM no permissions'); did not show whether; [OK]; 5"
             })
-    void aMoveIsVerifiedOnlyIfNoMovedKeyHadAMark(String scan, String said, String unsaid, @TempDir Path folder)
-            throws Exception {
+    void aMoveIsVerifiedOnlyIfNoMovedKeyHadAMark(
+            String scan, String said, String unsaid, int exit, @TempDir Path folder) throws Exception {
         Commands commands = new Commands(folder);
         try (TestDeployment cluster = TestDeployment.cluster(2, 0);
                 LyingProxy proxy = new LyingProxy(
@@ -44,7 +44,7 @@ class BlessMarksTest {
 
             assertThat(commands.execute(reshard.toArray(String[]::new)))
                     .as(commands.said())
-                    .isZero();
+                    .isEqualTo(exit);
 
             assertThat(proxy.dropped()).isPositive();
             assertThat(commands.said()).contains(said).doesNotContain(unsaid);

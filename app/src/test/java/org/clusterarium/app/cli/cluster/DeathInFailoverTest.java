@@ -68,7 +68,7 @@ class DeathInFailoverTest {
                     "cluster", "failover", cluster.addresses().get(3).hostAndPort(), "--yes");
             hang.join();
 
-            assertThat(exit).as(commands.said()).isZero();
+            assertThat(exit).as(commands.said()).isEqualTo(5);
             assertThat(commands.said()).contains("Done, not verified", "has taken over, but the former master");
         }
     }

@@ -29,7 +29,7 @@ class EmptiedMasterTest {
         try (TestDeployment cluster = TestDeployment.cluster(
                 server, 3, 0, "--cluster-node-timeout", "5000", "--rename-command", "CONFIG", "HIDDEN")) {
             String seed = cluster.addresses().get(0).hostAndPort();
-            succeed(commands, "reshard", seed, "--slot-ranges", "10922-16383", "--to", seed, "--yes");
+            endsWith(5, commands, "reshard", seed, "--slot-ranges", "10922-16383", "--to", seed, "--yes");
             assertThat(commands.out())
                     .containsPattern("WARNING.* may follow the receiver")
                     .containsPattern("Not verified:.* now follows another master")
@@ -101,7 +101,7 @@ class EmptiedMasterTest {
             String target = cluster.addresses().get(1).hostAndPort();
             cluster.server(2).kill();
 
-            succeed(commands, "reshard", target, "--slot-ranges", "0-8191", "--to", target, "--yes");
+            endsWith(5, commands, "reshard", target, "--slot-ranges", "0-8191", "--to", target, "--yes");
 
             assertThat(commands.out())
                     .containsPattern("WARNING.* may follow the receiver")
@@ -120,9 +120,13 @@ class EmptiedMasterTest {
     }
 
     private static void succeed(Commands commands, String... words) {
+        endsWith(0, commands, words);
+    }
+
+    private static void endsWith(int exit, Commands commands, String... words) {
         String[] all = new String[words.length + 1];
         all[0] = "cluster";
         System.arraycopy(words, 0, all, 1, words.length);
-        assertThat(commands.execute(all)).as(commands.said()).isZero();
+        assertThat(commands.execute(all)).as(commands.said()).isEqualTo(exit);
     }
 }

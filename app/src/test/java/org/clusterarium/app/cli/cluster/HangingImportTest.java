@@ -79,7 +79,7 @@ class HangingImportTest {
             failure.join();
             cluster.server(0).kill();
 
-            assertThat(exit).as(commands.said()).isZero();
+            assertThat(exit).as(commands.said()).isEqualTo(5);
             // Redis can be quicker than the program: findings/import-that-has-failed-completes-after-a-failover.sh
             assertThat(commands.said())
                     .containsPattern(

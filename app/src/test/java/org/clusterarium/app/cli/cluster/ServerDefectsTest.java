@@ -121,7 +121,7 @@ class ServerDefectsTest {
             cluster.send(0, "CONFIG", "RESETSTAT");
             assertThat(commands.execute("cluster", "resume", seed(cluster)))
                     .as(commands.said())
-                    .isZero();
+                    .isEqualTo(5);
             assertThat(commands.said())
                     .contains("Not verified", "has run MSETEX")
                     .doesNotContain("[OK]");

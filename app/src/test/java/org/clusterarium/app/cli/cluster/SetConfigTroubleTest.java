@@ -57,7 +57,7 @@ class SetConfigTroubleTest {
     @Test
     void aNodeThatDoesNotAnswerIsNamedInTheResult() {
         cluster.server(3).kill();
-        run(0, "set-config timeout=77 --yes");
+        run(5, "set-config timeout=77 --yes");
         assertThat(commands.out())
                 .contains(
                         "keep their timeout: " + address(3),
@@ -141,7 +141,7 @@ class SetConfigTroubleTest {
     }
 
     private void assertRewriteIsSkipped() {
-        run(0, "set-config timeout=77 --yes --on " + address(1));
+        run(5, "set-config timeout=77 --yes --on " + address(1));
         assertThat(commands.out())
                 .contains("Done, not saved", "Not saved: CONFIG REWRITE was skipped on " + address(1))
                 .doesNotContain("REWRITE has failed", "[OK]");
@@ -157,7 +157,7 @@ class SetConfigTroubleTest {
 
             assertThat(commands.execute("cluster", "set-config", address, "timeout=77", "--yes"))
                     .as(commands.said())
-                    .isZero();
+                    .isEqualTo(5);
 
             assertThat(commands.out())
                     .contains("Done, not saved", "has failed on " + address, "NOPERM")

@@ -62,7 +62,7 @@ class UnverifiedRolesTest {
         for (String[] command : List.of(
                 new String[] {"cluster", "add-node", name(other), name(master), "--replica", "--yes"},
                 new String[] {"cluster", "failover", name(master), name(other), "--yes"})) {
-            assertThat(commands.execute(command)).as(commands.said()).isZero();
+            assertThat(commands.execute(command)).as(commands.said()).isEqualTo(maySave ? 0 : 5);
             assertThat(commands.said()).contains(maySave ? "[OK]" : "Done, not verified");
             assertThat(commands.said().contains(refusal)).as(commands.said()).isEqualTo(!maySave);
             assertThat(commands.said()).doesNotContain("failed on " + name(master));
@@ -79,7 +79,7 @@ class UnverifiedRolesTest {
             words.add(name(node));
         }
 
-        assertThat(commands.execute(words.toArray(String[]::new))).isZero();
+        assertThat(commands.execute(words.toArray(String[]::new))).isEqualTo(5);
         assertThat(commands.said().lines().filter(line -> line.contains("has no link to")))
                 .as(commands.said())
                 .hasSize(3);
@@ -95,7 +95,7 @@ class UnverifiedRolesTest {
         assertThat(commands.execute(
                         "sentinel", "failover", name(pair.sentinels().getFirst()), "--yes"))
                 .as(commands.said())
-                .isZero();
+                .isEqualTo(5);
         assertThat(commands.said())
                 .contains(name(pair.server(0)) + " has no link to " + name(pair.server(1)))
                 .doesNotContain("[OK]");
@@ -119,7 +119,7 @@ class UnverifiedRolesTest {
 
         assertThat(commands.execute("sentinel", "failover", name(sentinel), "--yes"))
                 .as(commands.said())
-                .isZero();
+                .isEqualTo(5);
         assertThat(commands.said()).contains("Not verified: CONFIG REWRITE has failed on " + name(replica));
     }
 
@@ -133,7 +133,7 @@ class UnverifiedRolesTest {
 
         assertThat(commands.execute("cluster", "failover", name(cluster.server(0)), name(cluster.server(1)), "--yes"))
                 .as(commands.said())
-                .isZero();
+                .isEqualTo(5);
         assertThat(commands.said()).contains("Not verified: replica " + name(cluster.server(2)) + " has no link");
     }
 
@@ -262,7 +262,7 @@ class UnverifiedRolesTest {
                             "--timeout",
                             "2000"))
                     .as(commands.said())
-                    .isZero();
+                    .isEqualTo(5);
         } finally {
             servers.server(2).resume();
         }

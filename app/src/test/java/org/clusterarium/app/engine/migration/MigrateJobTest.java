@@ -52,6 +52,10 @@ class MigrateJobTest {
         assertThat(commands.err()).contains(words);
     }
 
+    private void doneInDoubt(MigrationServers source, MigrationServers target, String options) {
+        assertThat(migrate(source, target, options)).as(commands.said()).isEqualTo(5);
+    }
+
     private void done(MigrationServers source, MigrationServers target, String options) {
         assertThat(migrate(source, target, options)).as(commands.said()).isZero();
     }
@@ -120,7 +124,7 @@ class MigrateJobTest {
                     "do not answer: " + replica.hostAndPort(),
                     "--skip-silent-servers");
             source.run("SET open 1");
-            done(source, target, "--yes --resume --switch --skip-silent-servers");
+            doneInDoubt(source, target, "--yes --resume --switch --skip-silent-servers");
 
             assertThat(commands.said())
                     .contains("did not reach these servers: " + replica.hostAndPort() + ".")
@@ -161,7 +165,7 @@ class MigrateJobTest {
                     "do not answer: " + replica.hostAndPort(),
                     "--skip-silent-servers");
             source.run("SET open 1");
-            done(source, target, "--yes --resume --switch --skip-silent-servers");
+            doneInDoubt(source, target, "--yes --resume --switch --skip-silent-servers");
 
             assertThat(commands.said())
                     .contains("did not reach these servers: " + replica.hostAndPort() + ".")
@@ -235,7 +239,7 @@ class MigrateJobTest {
             source.run("RPUSH list a b; SET text x EX 9000; SELECT 3; SET other 1");
             refused(source, target, "--yes --switch", "--writes-stopped");
             assertThat(commands.out()).contains("scans and compares");
-            done(source, target, "--yes --switch --writes-stopped");
+            doneInDoubt(source, target, "--yes --switch --writes-stopped");
             assertThat(target.content()).hasSize(3).isEqualTo(source.content());
         }
     }
@@ -381,7 +385,7 @@ class MigrateJobTest {
             assertThat(commands.out()).doesNotContain("you can switch back");
 
             refused(managed, last, "--yes --switch", "does not permit COMMAND");
-            done(managed, last, "--yes --switch --writes-stopped");
+            doneInDoubt(managed, last, "--yes --switch --writes-stopped");
             assertThat(last.content()).hasSize(2).isEqualTo(first.content());
         }
     }

@@ -127,9 +127,7 @@ class MigrationChecksTest {
                     () -> young.info(replica.address(), "master_link_status").equals("up"));
 
             migrate(
-                    0,
-                    "OLD NEW --switch --allow-incomplete-replicas",
-                    "Done, not verified",
+                    1, "OLD NEW --switch --allow-incomplete-replicas", "Done, but a check has failed",
                     replica.address().hostAndPort() + " has refused");
 
             assertThat(commands.said()).doesNotContain("[OK]");
@@ -210,7 +208,7 @@ class MigrationChecksTest {
         old.ask("ACL", "SETUSER", "orders", "on", "nopass", "(+set ~*)");
         old.ask("ACL", "SETUSER", "reports", "on", "nopass", "(+get ~*)");
         migrate(1, "OLD NEW --switch", "by an ACL selector: orders.", "--writes-stopped");
-        migrate(0, "OLD NEW --switch --writes-stopped", "Done, not verified");
+        migrate(5, "OLD NEW --switch --writes-stopped", "Done, not verified");
         assertThat(commands.said()).doesNotContain("[OK]");
     }
 
