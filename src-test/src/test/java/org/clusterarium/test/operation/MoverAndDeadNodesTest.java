@@ -68,7 +68,7 @@ class MoverAndDeadNodesTest {
         target.restart();
         awaitClusterOk(cluster);
         Program.Outcome done = program.run("cluster", "resume", source.address());
-        assertThat(done.code()).as(done.output()).isZero();
+        assertThat(done.code()).as(done.output()).isEqualTo(done.codeIfDone());
     }
 
     /** Nothing is written between the last look at the replica and the death of its master, so that nothing can be lost with it. */
@@ -90,7 +90,7 @@ class MoverAndDeadNodesTest {
                     () -> replica.field("role", "INFO", "replication").equals("master"));
             run.proceed();
             Program.Outcome done = run.end();
-            assertThat(done.code()).as(done.output()).isZero();
+            assertThat(done.code()).as(done.output()).isEqualTo(done.codeIfDone());
         }
         target.restart();
         cluster.awaitFollowing(target, replica);
@@ -142,7 +142,7 @@ class MoverAndDeadNodesTest {
         }
         awaitClusterOk(cluster);
         Program.Outcome done = program.run("cluster", "resume", cluster.node(2).address());
-        assertThat(done.code()).as(done.output()).isZero();
+        assertThat(done.code()).as(done.output()).isEqualTo(done.codeIfDone());
     }
 
     /** Who only has to be told of the new owner is not waited for. */
@@ -158,7 +158,7 @@ class MoverAndDeadNodesTest {
             } finally {
                 third.proceed();
             }
-            assertThat(done.code()).as(done.output()).isZero();
+            assertThat(done.code()).as(done.output()).isEqualTo(done.codeIfDone());
         }
         awaitClusterOk(cluster);
     }

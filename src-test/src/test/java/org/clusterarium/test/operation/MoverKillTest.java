@@ -86,9 +86,7 @@ class MoverKillTest {
         }
         Program.Outcome end = program.run(resume(source, random.nextInt(3) == 0));
         story.add("end: " + end);
-        assertThat(end.code())
-                .as(() -> tell(story, program, wholeness))
-                .isEqualTo(end.output().contains("Done, not verified") ? 5 : 0);
+        assertThat(end.code()).as(() -> tell(story, program, wholeness)).isEqualTo(end.codeIfDone());
         cluster.awaitAgreement();
         return killed;
     }

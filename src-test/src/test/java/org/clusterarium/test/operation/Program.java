@@ -44,7 +44,12 @@ public final class Program {
     }
 
     /** What a run printed, and its exit code: 137 if it was killed. */
-    public record Outcome(int code, String output) {}
+    public record Outcome(int code, String output) {
+        /** The exit code that must go with this output if the operation is done. Whether a disturbance hits a check depends on the moment. */
+        int codeIfDone() {
+            return output.contains("Done, not verified") ? 5 : 0;
+        }
+    }
 
     /** A password that every run finds in its environment. */
     void password(String password) {

@@ -112,7 +112,7 @@ class SourceFailoverTest {
 
             hang.join();
             cluster.server(0).kill();
-            assertThat(exit).as(commands.said()).isZero();
+            assertThat(exit).as(commands.said()).isEqualTo(5);
             assertThat(commands.said())
                     .containsPattern("Waiting: node .* does not answer: no answer in time")
                     .contains("took over half-moved slots")
@@ -157,7 +157,7 @@ class SourceFailoverTest {
                     "--yes");
 
             death.join();
-            assertThat(exit).as(commands.said()).isZero();
+            assertThat(exit).as(commands.said()).isEqualTo(5);
             assertThat(commands.said()).contains("took over half-moved slots");
             assertThat(cluster.send(1, "DBSIZE")).isEqualTo(new NodeReply.Int(1_200));
         }
@@ -228,7 +228,7 @@ class SourceFailoverTest {
 
             List<String> acknowledged = written.join();
             cluster.server(0).kill();
-            assertThat(exit).as(commands.said()).isZero();
+            assertThat(exit).as(commands.said()).isEqualTo(5);
             assertThat(acknowledged)
                     .isNotEmpty()
                     .allMatch(tag -> cluster.send(1, "GET", tag).equals(NodeReply.Text.of("new")));
