@@ -127,7 +127,9 @@ class MigrationChecksTest {
                     () -> young.info(replica.address(), "master_link_status").equals("up"));
 
             migrate(
-                    1, "OLD NEW --switch --allow-incomplete-replicas", "Done, but a check has failed",
+                    1,
+                    "OLD NEW --switch --allow-incomplete-replicas",
+                    "Done, but a check has failed",
                     replica.address().hostAndPort() + " has refused");
 
             assertThat(commands.said()).doesNotContain("[OK]");
