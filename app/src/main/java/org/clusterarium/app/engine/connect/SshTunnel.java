@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -31,8 +32,8 @@ import org.apache.sshd.client.channel.ChannelDirectTcpip;
 import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
+import org.apache.sshd.client.config.keys.BuiltinClientIdentitiesWatcher;
 import org.apache.sshd.client.config.keys.ClientIdentityLoader;
-import org.apache.sshd.client.config.keys.DefaultClientIdentitiesWatcher;
 import org.apache.sshd.client.future.OpenFuture;
 import org.apache.sshd.client.keyverifier.KnownHostsServerKeyVerifier;
 import org.apache.sshd.client.keyverifier.RejectAllServerKeyVerifier;
@@ -46,6 +47,7 @@ import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.forward.TcpipClientChannel;
 import org.apache.sshd.common.keyprovider.FileKeyPairProvider;
+import org.apache.sshd.common.util.io.resource.PathResource;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
@@ -69,6 +71,7 @@ public final class SshTunnel implements Tunnel {
     private static final int KEY_DATA = 3;
 
     private final SshSettings settings;
+    private final Path keyFolder;
     private final Supplier<Optional<char[]>> password;
     private final SshClient client = SshClient.setUpDefaultClient();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -82,6 +85,12 @@ public final class SshTunnel implements Tunnel {
 
     /** @param password of the user, or of the key file; asked for at each login */
     public SshTunnel(SshSettings settings, Supplier<Optional<char[]>> password) {
+        this(settings, password, PublicKeyEntry.getDefaultKeysFolderPath());
+    }
+
+    /** @param keyFolder has the user's usual keys, which are tried if the settings name no key */
+    SshTunnel(SshSettings settings, Supplier<Optional<char[]>> password, Path keyFolder) {
+        this.keyFolder = keyFolder;
         this.settings = settings;
         this.password = password;
         KnownHostsServerKeyVerifier known = new KnownHostsServerKeyVerifier(this::rejectUnknown, knownHosts(settings));
@@ -103,8 +112,8 @@ public final class SshTunnel implements Tunnel {
         } else {
             // not strict: the library would silently skip the keys in a folder that others may list, which OpenSSH
             // allows
-            client.setKeyIdentityProvider(new DefaultClientIdentitiesWatcher(
-                    ClientIdentityLoader.DEFAULT, client.getFilePasswordProvider(), false));
+            client.setKeyIdentityProvider(new BuiltinClientIdentitiesWatcher(
+                    keyFolder, true, ClientIdentityLoader.DEFAULT, client.getFilePasswordProvider(), false));
         }
         CoreModuleProperties.HEARTBEAT_INTERVAL.set(client, HEARTBEAT);
         client.addChannelListener(new ChannelListener() {
@@ -276,13 +285,34 @@ public final class SshTunnel implements Tunnel {
     private ClientSession authenticated(ClientSession fresh) throws TroubleException {
         try {
             if (settings.keyFile().isEmpty()) {
-                password.get().map(String::new).ifPresent(fresh::addPasswordIdentity);
+                password.get()
+                        .map(String::new)
+                        .filter(secret -> !isPassphrase(secret))
+                        .ifPresent(fresh::addPasswordIdentity);
             }
             fresh.auth().verify(TIMEOUT);
             return fresh;
         } catch (IOException e) {
             fresh.close(true);
             throw hostKeyRejection.or(this::unreadableKey).orElseGet(() -> trouble(e, true));
+        }
+    }
+
+    /** Whether the secret unlocks one of the user's usual keys. It then stays on this computer, also if the server refuses that key. */
+    private boolean isPassphrase(String secret) {
+        return BuiltinClientIdentitiesWatcher.getDefaultBuiltinIdentitiesPaths(keyFolder).stream()
+                .filter(Files::isRegularFile)
+                .anyMatch(
+                        key -> !opens(key, FilePasswordProvider.EMPTY) && opens(key, FilePasswordProvider.of(secret)));
+    }
+
+    private static boolean opens(Path key, FilePasswordProvider passphrase) {
+        try {
+            Iterable<KeyPair> keys =
+                    ClientIdentityLoader.DEFAULT.loadClientIdentities(null, new PathResource(key), passphrase);
+            return keys != null && keys.iterator().hasNext();
+        } catch (IOException | GeneralSecurityException | RuntimeException locked) {
+            return false;
         }
     }
 

@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.storage;
 import com.github.javakeyring.BackendNotSupportedException;
 import com.github.javakeyring.Keyring;
 import com.github.javakeyring.PasswordAccessException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -73,8 +74,10 @@ public final class Keychain {
             if (keyring.isEmpty()) {
                 return false;
             }
-            keyring.get().setPassword(SERVICE, accounts(connection, purpose).getFirst(), new String(secret));
-            return true;
+            String account = accounts(connection, purpose).getFirst();
+            keyring.get().setPassword(SERVICE, account, new String(secret));
+            // the library ignores the result of a write to KWallet
+            return read(account).filter(kept -> Arrays.equals(kept, secret)).isPresent();
         } catch (PasswordAccessException | RuntimeException e) {
             LOG.warn("The keychain did not take the password of {}: {}", connection, e.getMessage());
             return false;

@@ -11,8 +11,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
+import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyEncryptionContext;
 import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceWriter;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.server.SshServer;
@@ -27,6 +29,7 @@ import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
@@ -140,6 +143,40 @@ public class SshTunnelTest {
                     .map(key ->
                             trouble(new SshSettings("127.0.0.1", server.getPort(), "ann", key.toString(), known), ""))
                     .containsExactly(TroubleKind.SSH_KEY_FILE, TroubleKind.SSH_KEY_FILE, TroubleKind.SSH_LOGIN);
+        }
+    }
+
+    @Test
+    void thePassphraseOfARefusedKeyIsNotSentAsAPassword(@TempDir Path folder) throws Exception {
+        KeyPair hostKey = keyPair();
+        OpenSSHKeyEncryptionContext encryption = new OpenSSHKeyEncryptionContext();
+        encryption.setPassword("my passphrase");
+        encryption.setCipherType("256");
+        try (java.io.OutputStream out = Files.newOutputStream(folder.resolve("id_ed25519"))) {
+            OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(keyPair(), "test", encryption, out);
+        }
+        List<String> received = new CopyOnWriteArrayList<>();
+
+        try (SshServer server = server(0, hostKey, keyPair())) {
+            server.setPasswordAuthenticator((user, password, session) -> received.add(password));
+            String known = knownHosts(folder, server.getPort(), hostKey).toString();
+            SshSettings ssh = new SshSettings("127.0.0.1", server.getPort(), "ann", "", known);
+            NodeAddress target = NodeAddress.of("127.0.0.1", server.getPort());
+
+            try (SshTunnel tunnel = new SshTunnel(ssh, () -> Optional.of("my passphrase".toCharArray()), folder)) {
+                assertThatThrownBy(
+                                () -> tunnel.route(target).toCompletableFuture().join())
+                        .cause()
+                        .isInstanceOfSatisfying(
+                                TroubleException.class,
+                                trouble -> assertThat(trouble.kind()).isEqualTo(TroubleKind.SSH_LOGIN));
+            }
+            assertThat(received).isEmpty();
+
+            try (SshTunnel tunnel = new SshTunnel(ssh, () -> Optional.of("sesame".toCharArray()), folder)) {
+                assertThat(tunnel.route(target).toCompletableFuture().join()).isNotNull();
+            }
+            assertThat(received).containsExactly("sesame");
         }
     }
 

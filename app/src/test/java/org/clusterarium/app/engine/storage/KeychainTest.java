@@ -16,6 +16,8 @@ class KeychainTest {
     /** Ignores the case of names, as the Credential Manager of Windows does. */
     private final Map<String, String> stored = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
+    private boolean dropsWrites;
+
     private Keychain keychain(OperatingSystem system) throws ReflectiveOperationException {
         Constructor<Keyring> keyring = Keyring.class.getDeclaredConstructor(KeyringBackend.class);
         keyring.setAccessible(true);
@@ -46,6 +48,17 @@ class KeychainTest {
         }
     }
 
+    @Test
+    void aWriteThatTheKeychainDropsSilentlyIsNoSuccess() throws Exception {
+        Keychain keychain = keychain(OperatingSystem.LINUX);
+        assertThat(keychain.write("orders", SERVERS, "old".toCharArray())).isTrue();
+
+        dropsWrites = true;
+
+        assertThat(keychain.write("orders", SERVERS, "new".toCharArray())).isFalse();
+        assertThat(keychain.write("sessions", SERVERS, "new".toCharArray())).isFalse();
+    }
+
     private final class Backend implements KeyringBackend {
         @Override
         public String getPassword(String service, String account) {
@@ -54,7 +67,9 @@ class KeychainTest {
 
         @Override
         public void setPassword(String service, String account, String password) {
-            stored.put(service + "|" + account, password);
+            if (!dropsWrites) {
+                stored.put(service + "|" + account, password);
+            }
         }
 
         @Override
