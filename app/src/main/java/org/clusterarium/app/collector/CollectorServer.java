@@ -18,7 +18,7 @@ import org.clusterarium.model.text.MalformedTextException;
 
 /**
  * The HTTP server of {@code clusterarium watch}; read-only. Every client that reaches the port can read {@code /metrics}. Only clients on the same machine,
- * including SSH tunnels, can read the history.
+ * including SSH tunnels, can read the history. They must run as the same user or as root, unless the history is shared.
  */
 public final class CollectorServer implements AutoCloseable {
     private static final int MAX_REQUEST_BYTES = 16_384;
@@ -35,14 +35,18 @@ public final class CollectorServer implements AutoCloseable {
 
     private final Supplier<String> metrics;
     private final History history;
+    private final boolean isShared;
 
     /**
      * Begins to listen.
      *
      * @param metrics makes the answer to {@code /metrics}; may block
+     * @param isShared whether all users of this machine may read the history
      * @throws IOException if the address is in use, or not one of this machine
      */
-    public CollectorServer(InetSocketAddress address, Supplier<String> metrics, History history) throws IOException {
+    public CollectorServer(InetSocketAddress address, Supplier<String> metrics, History history, boolean isShared)
+            throws IOException {
+        this.isShared = isShared;
         this.metrics = metrics;
         this.history = history;
         // set timeouts, in seconds: without them the JDK keeps the connection of a stalled client for ever
@@ -66,10 +70,13 @@ public final class CollectorServer implements AutoCloseable {
                 answer(exchange, HttpURLConnection.HTTP_OK, metrics.get());
             } else if (!path.equals(CollectorHistory.PATH)) {
                 answer(exchange, HttpURLConnection.HTTP_NOT_FOUND, "The figures are at /metrics.\n");
-            } else if (isLocal(exchange)) {
+            } else if (!isLocal(exchange)) {
+                answer(exchange, HttpURLConnection.HTTP_FORBIDDEN, "Read the history through SSH.\n");
+            } else if (isShared
+                    || SocketOwners.now().isOwner(exchange.getRemoteAddress(), exchange.getLocalAddress())) {
                 answerHistory(exchange);
             } else {
-                answer(exchange, HttpURLConnection.HTTP_FORBIDDEN, "Read the history through SSH.\n");
+                answer(exchange, HttpURLConnection.HTTP_FORBIDDEN, "This history is not shared with other users.\n");
             }
         }
     }

@@ -21,7 +21,7 @@ class StalledClientsTest {
         List<Socket> stalled = new ArrayList<>();
         try (HistoryStore store = new HistoryStore(folder.resolve("history.sqlite"), Clock.systemUTC());
                 CollectorServer server = new CollectorServer(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> "up 1", store)) {
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> "up 1", store, false)) {
             for (int i = 0; i < 20; i++) {
                 stalled.add(send(server, "GET /metrics HTTP/1.1\r\n"));
             }

@@ -90,6 +90,11 @@ public final class WatchCommand extends ServerCommand {
     private String listen = "127.0.0.1:" + CollectorHistory.PORT;
 
     @Option(
+            names = "--share-history",
+            description = "Let all users of this computer read the history. By default, only you and root can.")
+    private boolean sharesHistory;
+
+    @Option(
             names = "--webhook",
             paramLabel = "URL",
             description =
@@ -237,7 +242,7 @@ public final class WatchCommand extends ServerCommand {
         try {
             InetSocketAddress socket =
                     new InetSocketAddress(address.get().host(), address.get().port());
-            CollectorServer server = new CollectorServer(socket, () -> metrics(fleet), history);
+            CollectorServer server = new CollectorServer(socket, () -> metrics(fleet), history, sharesHistory);
             printLine("Serving http://" + where + "/metrics.");
             return Optional.of(server);
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.history;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -198,7 +199,7 @@ public final class CollectorHistory implements History {
 
     private String post(String question) throws IOException {
         if (!source.ssh().enabled()) {
-            return Http.post(source.base() + PATH, "text/plain", question);
+            return post(source.base(), question);
         }
         int port = source.collectorPort().orElse(PORT);
         InetSocketAddress endpoint;
@@ -214,9 +215,31 @@ public final class CollectorHistory implements History {
                     : new IOException("SSH to " + source.ssh().host() + " failed: " + Failures.message(e), e);
         }
         try {
-            return Http.post("http://127.0.0.1:" + endpoint.getPort() + PATH, "text/plain", question);
+            return post("http://127.0.0.1:" + endpoint.getPort(), question);
+        } catch (ForbiddenException refused) {
+            throw refused;
         } catch (IOException e) {
             throw noCollector(port, e);
+        }
+    }
+
+    private String post(String base, String question) throws IOException {
+        try {
+            return Http.post(base + PATH, "text/plain", question);
+        } catch (Http.StatusException e) {
+            throw e.status() == HttpURLConnection.HTTP_FORBIDDEN ? new ForbiddenException(source, e) : e;
+        }
+    }
+
+    private static final class ForbiddenException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        ForbiddenException(HistorySource source, Exception cause) {
+            super(
+                    source.text()
+                            + " refuses access (HTTP 403). A collector gives its history only to its own user on its own computer."
+                            + " Connect through SSH as that user, or start clusterarium watch with --share-history.",
+                    cause);
         }
     }
 

@@ -77,6 +77,7 @@ class WatchCommandTest {
                             "orders=" + name + "," + replica.address().hostAndPort(),
                             "--secrets",
                             file.toString(),
+                            "--share-history",
                             "--listen",
                             collector));
             try {

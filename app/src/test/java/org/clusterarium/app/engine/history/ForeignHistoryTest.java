@@ -50,6 +50,7 @@ import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The history of a collector, directly and through SSH, and figures of a real Prometheus. */
@@ -108,7 +109,25 @@ class ForeignHistoryTest {
     }
 
     private CollectorServer collector() throws IOException {
-        return new CollectorServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> "", store);
+        return collector(true);
+    }
+
+    private CollectorServer collector(boolean isShared) throws IOException {
+        return new CollectorServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> "", store, isShared);
+    }
+
+    @Test
+    void aHistoryThatIsNotSharedIsReadOnlyWhereItsOwnerIsRecognised() throws IOException {
+        try (CollectorServer collector = collector(false)) {
+            History history = from("http://127.0.0.1:" + collector.address().getPort(), Tunnel.NONE, FIRST);
+
+            if (OS.LINUX.isCurrentOs()) {
+                assertThat(history.deployments()).containsExactly("orders");
+            } else {
+                assertThatThrownBy(history::deployments).hasMessageContaining("--share-history");
+            }
+        }
     }
 
     @Test
