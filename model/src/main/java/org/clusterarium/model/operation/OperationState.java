@@ -13,6 +13,7 @@ import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeId;
@@ -93,7 +94,8 @@ public final class OperationState {
     private boolean wasRefused(int step) {
         return status(step) == StepStatus.FAILED
                 && reason(step)
-                        .filter(reason -> reason.what() == PlanObstacle.SENTINEL_REFUSES
+                        .filter(reason -> operation.steps().get(step).step() instanceof PlanStep.SaveData
+                                || reason.what() == PlanObstacle.SENTINEL_REFUSES
                                 || reason.what() == PlanObstacle.KEYS_ONLY_THERE
                                 || reason.what() == PlanObstacle.PROBE_REFUSED
                                 || operation.plan().kind() == PlanKind.CONFIGURE && isRefusedSetting(reason)

@@ -65,6 +65,8 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                     SlotSet taken = slots.and(then.assignedSlots()).minus(then.slotsOf(node));
                     yield taken.isEmpty() ? ifReachable(node) : blocked(PlanObstacle.SLOTS_OWNED, taken);
                 }
+                // no successor has the writes that only this master accepted
+                case PlanStep.SaveData save when plan.kind() == Plan.PlanKind.REPLICATE -> ifReachable(save.node());
                 case PlanStep.SaveData save -> saveData(save);
                 case PlanStep.MoveKeys(var source, var owner, var slots) -> ifReachable(owner, source);
                 case PlanStep.DeleteCopies(var node, var owner, var slots, var differing) -> ifReachable(owner, node);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -29,6 +30,10 @@ public record Succession(Optional<NodeId> awaited) {
      * @param views current views of the nodes
      */
     public static Optional<Succession> of(OperationState state, Map<Integer, PlanStep> steps, List<NodeView> views) {
+        if (state.operation().plan().kind() == PlanKind.REPLICATE) {
+            // it saves a replaced master, whose successor lacks the last writes
+            return Optional.empty();
+        }
         ClusterTopology now = RecoveryAdvisor.mergeSuspectingSilent(views);
         Optional<NodeId> awaited = Optional.empty();
         boolean isExplained = false;

@@ -3,12 +3,13 @@ package org.clusterarium.model.plan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
 /**
  * Chooses the best master for a replica. It prefers a master on another host, then the fewest replicas (redis-cli's only criterion in add-node with
- * {@code --cluster-slave}). Next come the fewest replicas on this replica's host, and the most slots.
+ * {@code --cluster-slave}). Next come the fewest replicas on this replica's host, and the most slots. A master outside a cluster follows the first of its {@link RivalMasters}.
  */
 final class MasterChooser {
     private MasterChooser() {}
@@ -19,12 +20,16 @@ final class MasterChooser {
      */
     static NodeId choose(ClusterPicture picture, ClusterNode replica, Optional<NodeId> except) {
         String host = picture.hostOf(replica);
+        Comparator<ClusterNode> afterSplit = replica.isMaster()
+                        && !picture.topology().has(Capability.SHARDS)
+                ? Comparator.comparing(ClusterNode::id, RivalMasters.keptFirst(picture.topology(), picture::factsOf))
+                : (one, other) -> 0;
         return picture.usableMasters().stream()
                 .filter(master -> picture.topology().isServing(master)
                         && !master.id().equals(replica.id())
                         && !except.equals(Optional.of(master.id())))
-                .min(Comparator.comparing(
-                                (ClusterNode master) -> picture.hostOf(master).equals(host))
+                .min(afterSplit
+                        .thenComparing(master -> picture.hostOf(master).equals(host))
                         .thenComparing(
                                 master -> replicas(picture, master, replica).size())
                         .thenComparing(master -> replicas(picture, master, replica).stream()

@@ -42,7 +42,9 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
                 draft = draft.withSlots(moved.move().target(), moved.move().slots());
             } else if (step instanceof PlanStep.Replicate replicate) {
                 draft = draft.withReplica(replicate.node(), replicate.master());
-            } else if (!(step instanceof PlanStep.AwaitAgreement) && !(step instanceof PlanStep.AwaitReplica)) {
+            } else if (!(step instanceof PlanStep.AwaitAgreement
+                    || step instanceof PlanStep.AwaitReplica
+                    || step instanceof PlanStep.SaveData && plan.kind() == PlanKind.REPLICATE)) {
                 return Optional.empty();
             }
         }

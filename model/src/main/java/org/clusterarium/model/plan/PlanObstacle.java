@@ -337,6 +337,8 @@ public enum PlanObstacle implements ReasonCode {
     CHECKED_IMPORT("the masters have all imported keys that were looked up by name ({0})"),
     CHECKED_KEPT("keys that differ ({0}) keep the value of the cluster. The source still has its own"),
     CHECKED_RESTORE("the masters have at least as many keys as were sent ({0})"),
+    CHECKED_SAVED_FIRST("the replaced data were saved first, in the folder {0}"),
+    CHECKED_SIMULATED("a simulated node has no data to save"),
     CHECKED_BACKUP("the files of the backup were read back"),
     NOT_CHECKED("the result of step {0} was not checked"),
     CHECK_INTERRUPTED("the program ended while slots moved, so their keys were not compared"),

@@ -11,7 +11,7 @@ import org.clusterarium.model.topology.NodeId;
 
 /**
  * Lets a replica, or a master without slots, follow another master. Outside a cluster a master without replicas can do so too, even if it has keys. An old master
- * that missed a failover comes back as a master, and only this makes it a replica.
+ * that missed a failover comes back as a master, and only this makes it a replica. Its data are saved to a file first, because the sync replaces them.
  */
 public final class ReplicatePlanner {
     private ReplicatePlanner() {}
@@ -46,8 +46,11 @@ public final class ReplicatePlanner {
         }
 
         picture.requireReachableMaster(replica.address(), followed);
-        Plan plan = PlanBuilder.of(PlanKind.REPLICATE, picture)
-                .add(new PlanStep.Replicate(node, followed))
+        PlanBuilder builder = PlanBuilder.of(PlanKind.REPLICATE, picture);
+        if (!hasSlots && replica.isMaster() && !picture.factsOf(node).isEmpty()) {
+            builder.add(new PlanStep.SaveData(node, node));
+        }
+        Plan plan = builder.add(new PlanStep.Replicate(node, followed))
                 .add(new PlanStep.AwaitReplica(node, followed))
                 .build();
         return SoleSurvivor.requireUnharmed(plan, picture);

@@ -138,7 +138,8 @@ class OutsideClusterTest {
                 List.of(server(0, Optional.empty()), server(1, Optional.empty()), server(2, Optional.of(id(1)))));
         ClusterPicture picture = picture(split);
         Plan plan = ReplicatePlanner.plan(picture, MASTER, Optional.empty());
-        assertThat(plan.steps()).first().isEqualTo(new PlanStep.Replicate(MASTER, id(1)));
+        assertThat(plan.steps())
+                .startsWith(new PlanStep.SaveData(MASTER, MASTER), new PlanStep.Replicate(MASTER, id(1)));
         assertThat(risks(picture, plan)).first().isEqualTo(new Risk.KeysDropped(MASTER, id(1), 100, 100));
         Map<NodeId, ServerState> facts = new HashMap<>(picture.facts());
         facts.put(id(1), picture.factsOf(id(1)).withoutKeys(id(1)));

@@ -13,8 +13,10 @@ import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.plan.RivalMasters;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -289,18 +291,21 @@ final class FindingActions {
                 .flatMap(replica -> moveReplica(Optional.of(replica.id())));
     }
 
-    /** Proposes to make the master with the fewest keys a replica, because the old master may have restarted empty. The user can choose another. */
+    /** Proposes to keep the master that clients are sent to, and to make another one its replica. The user can choose otherwise. */
     private Optional<FindingAction> demoteOneMaster(List<NodeId> masters) {
-        Optional<NodeId> emptiest = masters.stream().min(Comparator.comparingLong(this::keys));
-        return masters.stream()
+        List<NodeId> rivals = masters.stream()
+                .sorted(RivalMasters.keptFirst(cluster, this::facts))
+                .skip(1)
+                .toList()
+                .reversed();
+        return rivals.stream()
                 .filter(master ->
                         cluster.node(master).filter(cluster::canFollow).isPresent())
-                .filter(master -> keys(master) <= 2 * keys(emptiest.orElseThrow()))
-                .min(Comparator.comparingLong(this::keys))
+                .findFirst()
                 .<FindingAction>map(
                         master -> new FindingAction.Wizard(WizardKind.REPLICATE, Optional.of(master), "action.follow"))
                 // a master can follow another one only after its replicas have left it
-                .or(() -> emptiest.flatMap(this::moveReplicaOf));
+                .or(() -> rivals.stream().findFirst().flatMap(this::moveReplicaOf));
     }
 
     private Optional<FindingAction> moveReplicaOf(NodeId master) {
@@ -321,12 +326,16 @@ final class FindingActions {
                 .anyMatch(view -> view.observer().equals(node));
     }
 
+    private ServerState facts(NodeId node) {
+        return observation.map(known -> known.factsOf(node)).orElse(ServerState.UNKNOWN);
+    }
+
     private long offset(NodeId node) {
-        return observation.map(known -> known.factsOf(node).replicationOffset()).orElse(0L);
+        return facts(node).replicationOffset();
     }
 
     private long keys(NodeId node) {
-        return observation.map(known -> known.factsOf(node).keys()).orElse(0L);
+        return facts(node).keys();
     }
 
     private Map<String, String> settings(NodeId node) {

@@ -82,7 +82,7 @@ final class RepointActions {
                                 .filter(any -> !down.successors().isEmpty())));
     }
 
-    /** Lets the user choose between two masters. Empty if a Sentinel lists one of them as a replica, because it then decides within seconds. */
+    /** Proposes to keep the master to which the Sentinels send clients, unless only its rival has keys. Empty if a Sentinel lists one of them as a replica, because it then decides within seconds. */
     private Optional<FindingAction> endRivalry(String name) {
         List<ClusterNode> masters = runningMasters().toList();
         if (masters.stream()
@@ -98,15 +98,9 @@ final class RepointActions {
         return masters.stream()
                 .filter(master -> !watched.contains(master))
                 .findFirst()
-                .map(rival -> deservesClients(rival, watched.getFirst())
+                .map(rival -> keys(watched.getFirst()) == 0 && keys(rival) > 0
                         ? watch(name, rival, Optional.of(demote(rival, Optional.empty())))
                         : demote(rival, Optional.of(watch(name, rival, Optional.empty()))));
-    }
-
-    /** Whether the watched master looks like the old one: it has lost most keys, or the replicas have left it. */
-    private boolean deservesClients(ClusterNode rival, ClusterNode watched) {
-        return keys(rival) > 2 * keys(watched)
-                || 2 * keys(rival) >= keys(watched) && replicas(rival) > replicas(watched);
     }
 
     /** A master can follow another one only after its replicas have left it. */

@@ -17,6 +17,7 @@ import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -29,6 +30,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.junit.jupiter.api.Test;
 
 /** The buttons for Sentinels that name the wrong server. */
@@ -72,9 +74,56 @@ class RepointButtonTest {
     @Test
     void aSplitBrainNeverProposesToDemoteTheWatchedMaster() {
         assertThat(offered(SPLIT, naming(LONE), LONE, MASTER, REPLICA))
-                .containsExactly("watch 10.0.0.2:6379", "move " + REPLICA.id());
+                .containsExactly("move " + REPLICA.id(), "watch 10.0.0.2:6379");
         assertThat(offered(SPLIT, naming(MASTER), LONE, MASTER, REPLICA))
                 .containsExactly("move " + LONE.id(), "watch 10.0.0.1:6379");
+    }
+
+    @Test
+    void aSplitBrainKeepsTheMasterThatSentinelsNameUnlessItIsEmpty() {
+        assertThat(repair(naming(LONE), withKeys(LONE, 10), withKeys(MASTER, 5_000)))
+                .isEqualTo(follows(MASTER));
+        assertThat(repair(naming(LONE), withKeys(LONE, 0), withKeys(MASTER, 5_000))
+                        .subject())
+                .isEqualTo("10.0.0.2:6379");
+    }
+
+    @Test
+    void withoutSentinelsASplitBrainKeepsTheMasterThatClientsUse() {
+        SentinelReports none = SentinelReports.EMPTY;
+
+        assertThat(repair(none, used(LONE, 10, 200), used(MASTER, 5_000, 0))).isEqualTo(follows(MASTER));
+        assertThat(repair(none, used(LONE, 5_000, Double.NaN), used(MASTER, 10, 200)))
+                .isEqualTo(follows(LONE));
+        assertThat(repair(none, used(LONE, 0, 200), used(MASTER, 10, 0))).isEqualTo(follows(LONE));
+        assertThat(repair(none, connected(10, 40), connected(5_000, 1))).isEqualTo(follows(MASTER));
+    }
+
+    private static FindingAction follows(ClusterNode master) {
+        return new FindingAction.Wizard(WizardKind.REPLICATE, Optional.of(master.id()), "action.follow");
+    }
+
+    /** The first button for two masters without replicas. */
+    private static FindingAction repair(SentinelReports sentinels, ServerState lone, ServerState master) {
+        ClusterTopology split = new ClusterTopology(Shape.REPLICATION, List.of(LONE, MASTER));
+        Optional<ClusterObservation> seen = Optional.of(new ClusterObservation(
+                List.of(new NodeView(LONE.id(), split)),
+                Map.of(),
+                Map.of(LONE.id(), lone, MASTER.id(), master),
+                Map.of(),
+                Map.of()));
+        FindingAction first = new RepointActions(split, seen, sentinels)
+                .of(SPLIT)
+                .or(() -> new FindingActions(split, seen).of(SPLIT))
+                .orElseThrow();
+        return first instanceof FindingAction.Wizard wizard
+                ? follows(split.node(wizard.node().orElseThrow()).orElseThrow())
+                : first;
+    }
+
+    private static ServerState connected(long keys, int clients) {
+        String info = "role:master\r\nconnected_clients:" + clients + "\r\ndb0:keys=" + keys + ",expires=0\r\n";
+        return ServerState.of(NodeInfo.parse(info), false);
     }
 
     private static Finding down(FailoverOutlook.Obstacle obstacle) {
@@ -143,8 +192,23 @@ class RepointButtonTest {
     }
 
     private static ServerState withKeys(ClusterNode server, long keys) {
+        return used(server, keys, 0);
+    }
+
+    private static ServerState used(ClusterNode server, long keys, double commandsPerSecond) {
         NodeStatus status = new NodeStatus(
-                server.id(), ProcessState.UNKNOWN, true, 1, keys, 0, 0, 0, OptionalLong.empty(), true, "", false);
+                server.id(),
+                ProcessState.UNKNOWN,
+                true,
+                1,
+                keys,
+                0,
+                commandsPerSecond,
+                0,
+                OptionalLong.empty(),
+                true,
+                "",
+                false);
         return new ServerState(Optional.empty(), Optional.empty(), Optional.of(status), false);
     }
 }

@@ -19,6 +19,11 @@ public interface DataSource {
      */
     long download(NodeAddress node, OutputStream sink) throws IOException;
 
+    /** False for simulated nodes, whose data exist only in the simulation. */
+    default boolean hasRealData() {
+        return true;
+    }
+
     /** Downloads the data of a server, also on a read-only connection. The user has explicitly asked for it, and knows that the server may have to fork. */
     default long downloadOnRequest(NodeAddress node, OutputStream sink) throws IOException {
         return download(node, sink);

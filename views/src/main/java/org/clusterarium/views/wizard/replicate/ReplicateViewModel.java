@@ -1,11 +1,14 @@
 package org.clusterarium.views.wizard.replicate;
 
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.plan.ReplicatePlanner;
+import org.clusterarium.model.plan.RivalMasters;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.wizard.NodeChoice;
 import org.clusterarium.views.wizard.NodeOption;
@@ -43,8 +46,14 @@ public final class ReplicateViewModel extends WizardRequest {
     private void offerMasters(WizardSubject surveyed) {
         Optional<NodeId> followed = node.chosen().flatMap(NodeOption::masterId);
         Optional<NodeId> itself = node.chosen().map(NodeOption::id);
+        Comparator<NodeOption> order = surveyed.picture().topology().has(Capability.SHARDS)
+                ? (one, other) -> 0
+                : Comparator.comparing(
+                        NodeOption::id,
+                        RivalMasters.keptFirst(surveyed.picture().topology(), surveyed.picture()::factsOf));
         master.offer(surveyed.followableMasters().stream()
                 .filter(any -> !followed.equals(Optional.of(any.id())) && !itself.equals(Optional.of(any.id())))
+                .sorted(order)
                 .toList());
     }
 

@@ -259,6 +259,11 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
         }
 
         @Override
+        public boolean hasRealData() {
+            return false;
+        }
+
+        @Override
         public long download(NodeAddress node, OutputStream sink) throws IOException {
             throw new IOException("The data of a simulated node cannot be downloaded.");
         }

@@ -14,6 +14,7 @@ import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.BackupPlanner;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -80,7 +81,12 @@ final class BackupStep {
             StepContext context = io.context();
             NodeAddress read = context.addressOf(step.node());
             NodeAddress master = context.addressOf(step.master());
+            if (!context.servers().data().hasRealData()) {
+                io.progress().verifications = List.of(Verification.passed(PlanObstacle.CHECKED_SIMULATED));
+                return;
+            }
             requireNoRestart(io);
+            String folder = context.backupFolder().toAbsolutePath().toString();
             write(io, files -> {
                 if (context.plan().steps().getFirst().equals(step)) {
                     files.discardStaged();
@@ -90,7 +96,9 @@ final class BackupStep {
                 if (context.plan().steps().getLast().equals(step)) {
                     files.deleteFilesOf(BackupPlanner.replicasOfSaved(context.plan(), context.before()));
                 }
-                return List.of(result);
+                return context.plan().kind() == PlanKind.BACKUP
+                        ? List.of(result)
+                        : List.of(result, Verification.passed(PlanObstacle.CHECKED_SAVED_FIRST, folder));
             });
         }
 

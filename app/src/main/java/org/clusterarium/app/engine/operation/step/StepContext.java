@@ -300,9 +300,15 @@ public final class StepContext {
         return state.flatMap(known -> known.identityOf(server)).map(OperationEvent.Identified::runId);
     }
 
-    /** The folder in which a backup has begun, or else that for a new one. */
+    /** The folder in which a backup has begun, or else that for a new one. What other operations save gets its own folder, so that it replaces no file. */
     Path backupFolder() {
-        return state.flatMap(OperationState::backupFolder).map(Path::of).orElse(servers.backups());
+        Path backups = servers.backups();
+        return state.flatMap(OperationState::backupFolder)
+                .map(Path::of)
+                .or(() -> state.map(OperationState::operation)
+                        .filter(operation -> operation.plan().kind() != Plan.PlanKind.BACKUP)
+                        .map(operation -> backups.resolveSibling(backups.getFileName() + "-" + operation.id())))
+                .orElse(backups);
     }
 
     /** What earlier steps have noted of servers that were handed over. */
