@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** The users to whom the TCP connections of this computer belong. Only Linux tells them, see proc_net(5). A forwarding by sshd belongs to the user who logged in. */
+/** The users that own the TCP connections of this computer. Only Linux tells them, see proc_net(5). A forwarding by sshd belongs to the user who logged in. */
 record SocketOwners(List<String> lines) {
     private static final int LOCAL = 1;
     private static final int REMOTE = 2;
