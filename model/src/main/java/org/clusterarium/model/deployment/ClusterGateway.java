@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** The interface for sending commands to the servers of a deployment. Every command that the application sends goes through it. */
@@ -116,12 +115,8 @@ public interface ClusterGateway extends AutoCloseable {
         return CompletableFuture.completedStage(0L);
     }
 
-    /**
-     * Reports a node's view to the gateway, so that a gateway with a password knows which nodes are confirmed by others.
-     *
-     * @param histories the node's replication ids, which a master shares with its replicas
-     */
-    default void reportView(NodeAddress node, ClusterTopology view, Set<String> histories) {}
+    /** Reports what a node lists, so that the gateway knows which addresses may get the password, and which server to expect at each. */
+    default void reportListing(NodeAddress node, Listing listing) {}
 
     /**
      * Marks addresses as guessed: the user did not name them and no server lists them. The gateway restricts sending its password there.

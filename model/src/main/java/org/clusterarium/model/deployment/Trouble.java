@@ -31,6 +31,10 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         REPLY_TOO_LONG,
         /** Too few trusted members list the address, so it was not contacted and no password was sent to it. */
         NOT_CONFIRMED,
+        /** A member lists the address, but the server that answers there from this computer is not proven to be that member. */
+        NOT_A_MEMBER,
+        /** The address led to one server when the work began, and now leads to another. */
+        SERVER_CHANGED,
         /** TLS is on here, but the server does not speak it at this port. */
         TLS_NOT_SPOKEN,
         /** TLS is off here, but the server expects it at this port. */
@@ -75,7 +79,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         OUTSIDE_LAB,
         OTHER;
 
-        /** Whether no connection was made: nothing listens at the address, no way leads there, or it was not contacted. */
+        /** Whether no connection was made: nothing listens at the address, no way leads there, another server is there, or it was not contacted. */
         public boolean isUnreached() {
             return this == REFUSED
                     || this == TIMED_OUT
@@ -83,7 +87,9 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
                     || this == NO_ROUTE
                     || this == SSH_FAILED
                     || this == SSH_NO_CONNECTION
-                    || this == NOT_CONFIRMED;
+                    || this == NOT_CONFIRMED
+                    || this == NOT_A_MEMBER
+                    || this == SERVER_CHANGED;
         }
 
         /** Whether this is an authentication failure. */

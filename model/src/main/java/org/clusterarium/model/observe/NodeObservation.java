@@ -2,7 +2,9 @@ package org.clusterarium.model.observe;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
@@ -100,6 +102,14 @@ public record NodeObservation(
     public ServerState facts() {
         boolean isDown = shape().has(Capability.BUS) && !cluster.ok();
         return ServerState.of(info, isDown);
+    }
+
+    /** What the node says about the other members. A master lists only the replicas that are connected to it. */
+    Listing listing() {
+        return shape().has(Capability.BUS)
+                ? Listing.ofCluster(view)
+                : new Listing(
+                        view, info.histories(), Set.of(), Set.of(), node -> node.isReplica() || info.masterLinkUp());
     }
 
     /** The kind of deployment that this node sees, such as a cluster or a replication group. */

@@ -96,8 +96,7 @@ public final class NodeReader {
                         .thenApply(any -> replies))
                 .thenCompose(replies -> observation(address, replies.get(0), replies.get(1), replies.get(2), before))
                 .thenApply(found -> {
-                    found.ifPresent(observation -> gateway.reportView(
-                            address, observation.view(), observation.info().histories()));
+                    found.ifPresent(observation -> gateway.reportListing(address, observation.listing()));
                     return found;
                 })
                 .exceptionally(failure -> reportFailure(address, failure));

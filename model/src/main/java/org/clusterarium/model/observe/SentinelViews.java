@@ -1,11 +1,16 @@
 package org.clusterarium.model.observe;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
@@ -34,14 +39,30 @@ public final class SentinelViews {
     }
 
     /** All servers and Sentinels that a Sentinel knows. */
-    public static ClusterTopology known(SentinelReport one) {
+    public static Listing listing(SentinelReport one) {
         Map<NodeId, ClusterNode> known = new LinkedHashMap<>();
         nodes(one.masters()).forEach(node -> known.put(node.id(), node));
-        one.masters().stream()
-                .flatMap(master -> master.sentinels().stream())
-                .map(other -> node(other, NodeFlag.MASTER, Optional.empty()))
-                .forEach(other -> known.putIfAbsent(other.id(), other));
-        return new ClusterTopology(Shape.GROUPS, List.copyOf(known.values()));
+        List<InstanceReport> instances = new ArrayList<>();
+        Set<NodeId> sentinels = new HashSet<>();
+        for (MasterReport master : one.masters()) {
+            instances.add(master.instance());
+            master.replicas().forEach(replica -> instances.add(replica.instance()));
+            instances.addAll(master.sentinels());
+            for (InstanceReport other : master.sentinels()) {
+                ClusterNode peer = node(other, NodeFlag.MASTER, Optional.empty());
+                known.putIfAbsent(peer.id(), peer);
+                sentinels.add(peer.id());
+            }
+        }
+        instances.removeIf(instance -> instance.id().isEmpty());
+        return new Listing(
+                new ClusterTopology(Shape.GROUPS, List.copyOf(known.values())),
+                Set.of(),
+                instances.stream().map(InstanceReport::id).collect(Collectors.toSet()),
+                sentinels,
+                node -> instances.stream()
+                        .anyMatch(instance -> instance.isUsable()
+                                && AddressId.of(instance.address()).equals(node.id())));
     }
 
     private static List<ClusterNode> nodes(List<MasterReport> masters) {

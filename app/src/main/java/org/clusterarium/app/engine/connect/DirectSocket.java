@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.model.deployment.CommandPolicy;
+import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
@@ -22,9 +22,10 @@ import org.clusterarium.model.deployment.RespReader;
 import org.clusterarium.model.deployment.RespReader.ReplyBound;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.observe.ExpectedServers;
+import org.clusterarium.model.observe.ServerIdentity;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
-import org.jspecify.annotations.Nullable;
 
 /** A blocking connection to a server, for one thread. Any thread may close it. Only {@link ServerGateway} hands one to other packages. */
 public final class DirectSocket implements KeyWriter {
@@ -44,8 +45,7 @@ public final class DirectSocket implements KeyWriter {
     private boolean discardsUnsent;
     private long roundTripNanos;
 
-    /** The commands that have named the connection, while their replies are still to be read. */
-    private List<NodeCommand> unreadGreeting = List.of();
+    private ServerIdentity identity = ServerIdentity.UNKNOWN;
 
     private DirectSocket(NodeAddress node, Socket socket) throws IOException {
         this.name = node.hostAndPort();
@@ -64,20 +64,44 @@ public final class DirectSocket implements KeyWriter {
 
     /** @param greeting the commands that name the connection */
     static DirectSocket open(GatewayOptions options, NodeAddress node, List<NodeCommand> greeting) throws IOException {
-        DirectSocket socket = openPipelined(options, node, greeting);
-        try {
-            // read the pending replies now, because a server refuses SYNC while it has replies to send
-            socket.readGreeting();
-            return socket;
-        } catch (IOException e) {
+        return open(
+                options,
+                node,
+                greeting,
+                List.of(),
+                options.limits().connectTimeout().toMillis());
+    }
+
+    /**
+     * Connects, logs in, and returns once the connection has proven to reach the expected server.
+     *
+     * @param first commands that travel with the proof, which saves a round trip. They must change nothing, because another server may get them too. The caller reads their replies
+     * @param timeoutMillis for the replies of the proof
+     */
+    static DirectSocket open(
+            GatewayOptions options,
+            NodeAddress node,
+            List<NodeCommand> greeting,
+            List<NodeCommand> first,
+            long timeoutMillis)
+            throws IOException {
+        ExpectedServers.Search search = options.servers().search(node);
+        while (true) {
+            DirectSocket socket = loggedIn(options, node);
+            try {
+                socket.timeout(timeoutMillis);
+                if (search.accepts(socket.greet(greeting, options.servers().questions(node), first))) {
+                    return socket;
+                }
+            } catch (IOException | RuntimeException e) {
+                socket.close();
+                throw e;
+            }
             socket.close();
-            throw e;
         }
     }
 
-    /** Connects and logs in. The replies to the commands that set the client name are read with the next reply, which saves a round trip. */
-    private static DirectSocket openPipelined(GatewayOptions options, NodeAddress node, List<NodeCommand> greeting)
-            throws IOException {
+    private static DirectSocket loggedIn(GatewayOptions options, NodeAddress node) throws IOException {
         InetSocketAddress endpoint = await(options.route(node));
         Socket socket = new Socket();
         try {
@@ -92,8 +116,7 @@ public final class DirectSocket implements KeyWriter {
                     new DirectSocket(node, options.tls().enabled() ? secured(socket, node, resolved, options) : socket);
             direct.timeout(timeout);
             direct.logIn(node, options.secrets());
-            direct.write(greeting);
-            direct.unreadGreeting = greeting;
+
             return direct;
         } catch (IOException e) {
             socket.close();
@@ -141,11 +164,23 @@ public final class DirectSocket implements KeyWriter {
         }
     }
 
-    private void readGreeting() throws IOException {
-        List<NodeCommand> greeting = unreadGreeting;
-        unreadGreeting = List.of();
-        for (NodeCommand command : greeting) {
-            ClientName.requireServed(reply(CommandPolicy.bound(command)));
+    private ServerIdentity greet(List<NodeCommand> greeting, List<NodeCommand> questions, List<NodeCommand> first)
+            throws IOException {
+        write(ClusterGateway.flat(List.of(greeting, questions, first)));
+        List<NodeReply> replies = new ArrayList<>();
+        while (replies.size() < greeting.size() + questions.size()) {
+            replies.add(reply());
+            ClientName.requireServed(replies.getLast());
+        }
+        identity = ServerIdentity.of(replies.subList(greeting.size(), replies.size()));
+        return identity;
+    }
+
+    /** Proves the identity again if the server could not tell it at first, or another server has been accepted at this address since. No reply may be due. */
+    void requireExpected(ExpectedServers servers, NodeAddress node) throws IOException {
+        if (!servers.isExpected(node, identity)
+                && !servers.search(node).accepts(greet(List.of(), servers.questions(node), List.of()))) {
+            throw new IOException(name + " now leads to another server");
         }
     }
 
@@ -218,7 +253,7 @@ public final class DirectSocket implements KeyWriter {
      * @throws IOException also if the reply is malformed, exceeds the bound, or times out
      */
     NodeReply reply(ReplyBound bound) throws IOException {
-        readGreeting();
+
         NodeReply reply = reader.next(bound);
         long began = reply == null ? System.nanoTime() : 0;
         for (long received = 0; reply == null; reply = reader.next(bound)) {
@@ -279,87 +314,6 @@ public final class DirectSocket implements KeyWriter {
             socket.close();
         } catch (IOException alreadyClosed) {
             // nothing is left to close
-        }
-    }
-
-    /** Opens a connection for one thread on first use, and reopens it after a loss. During the retry delay after a failure, it throws that failure again. */
-    static final class DirectConnector implements AutoCloseable {
-        private final GatewayOptions options;
-        private final NodeAddress node;
-        private @Nullable DirectSocket socket;
-        private @Nullable IOException lastFailure;
-        private long notBeforeNanos;
-        private boolean closed;
-
-        /** @param node the address at which the node is reachable */
-        DirectConnector(GatewayOptions options, NodeAddress node) {
-            this.options = options;
-            this.node = node;
-        }
-
-        /** Returns the connection, and opens it if needed. Blocks. Only one thread may call this. */
-        DirectSocket connection() throws IOException {
-            synchronized (this) {
-                if (closed) {
-                    throw new IOException("The connection was closed");
-                }
-                if (socket != null) {
-                    return socket;
-                }
-                if (lastFailure != null && System.nanoTime() - notBeforeNanos < 0) {
-                    throw lastFailure;
-                }
-            }
-            try {
-                return opened(DirectSocket.openPipelined(options, node, ClientName.COMMANDS));
-            } catch (IOException e) {
-                failed(e);
-                throw e;
-            }
-        }
-
-        private synchronized DirectSocket opened(DirectSocket fresh) throws IOException {
-            lastFailure = null;
-            if (closed) {
-                fresh.close();
-            }
-            socket = fresh;
-            return fresh;
-        }
-
-        private synchronized void failed(IOException failure) {
-            lastFailure = failure;
-            notBeforeNanos =
-                    System.nanoTime() + options.limits().shortestRetry().toNanos();
-        }
-
-        /** Drops an idle connection that the server has closed in the meantime, for example by a restart. */
-        synchronized void dropIfEnded() {
-            if (socket != null && socket.endsWithin(1)) {
-                disconnect();
-            }
-        }
-
-        /** Makes the current or next use of the connection fail. Unlike {@link #disconnect}, it cannot replace a connection unnoticed, which would lose a WATCH. */
-        synchronized void abort() {
-            if (socket != null) {
-                socket.close();
-            }
-        }
-
-        /** Closes the current connection. A thread that waits on it gets an error. */
-        synchronized void disconnect() {
-            DirectSocket known = socket;
-            socket = null;
-            if (known != null) {
-                known.close();
-            }
-        }
-
-        @Override
-        public synchronized void close() {
-            closed = true;
-            disconnect();
         }
     }
 }

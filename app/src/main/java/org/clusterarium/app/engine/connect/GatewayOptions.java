@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.observe.ExpectedServers;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -22,6 +23,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param routes the initial address map
  * @param tunnel closed together with the gateway
  * @param listener is notified of every command
+ * @param servers judges the identity that each connection shows
  */
 public record GatewayOptions(
         ConnectionMode mode,
@@ -30,7 +32,20 @@ public record GatewayOptions(
         TlsSettings tls,
         AddressMap routes,
         Tunnel tunnel,
-        ExchangeListener listener) {
+        ExchangeListener listener,
+        ExpectedServers servers) {
+    /** Options for a gateway that has reached no server yet. */
+    public GatewayOptions(
+            ConnectionMode mode,
+            SecretSupplier secrets,
+            GatewayLimits limits,
+            TlsSettings tls,
+            AddressMap routes,
+            Tunnel tunnel,
+            ExchangeListener listener) {
+        this(mode, secrets, limits, tls, routes, tunnel, listener, new ExpectedServers(System::nanoTime));
+    }
+
     /** Returns options for direct connections without TLS. */
     public static GatewayOptions plain(ConnectionMode mode, SecretSupplier secrets, GatewayLimits limits) {
         return new GatewayOptions(
@@ -60,16 +75,16 @@ public record GatewayOptions(
     }
 
     GatewayOptions withSecrets(SecretSupplier newSecrets) {
-        return new GatewayOptions(mode, newSecrets, limits, tls, routes, tunnel, listener);
+        return new GatewayOptions(mode, newSecrets, limits, tls, routes, tunnel, listener, servers);
     }
 
     /** Returns a copy that connects through the given tunnel. */
     public GatewayOptions through(Tunnel newTunnel) {
-        return new GatewayOptions(mode, secrets, limits, tls, routes, newTunnel, listener);
+        return new GatewayOptions(mode, secrets, limits, tls, routes, newTunnel, listener, servers);
     }
 
     public GatewayOptions withListener(ExchangeListener newListener) {
-        return new GatewayOptions(mode, secrets, limits, tls, routes, tunnel, newListener);
+        return new GatewayOptions(mode, secrets, limits, tls, routes, tunnel, newListener, servers);
     }
 
     /**

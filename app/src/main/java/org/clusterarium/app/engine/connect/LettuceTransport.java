@@ -33,12 +33,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.observe.ExpectedServers;
+import org.clusterarium.model.observe.ServerIdentity;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** The transport of the window, based on lettuce: a few threads can poll any number of nodes for hours. */
@@ -59,6 +61,9 @@ final class LettuceTransport implements Transport {
     private final ConnectLimiter connectLimiter = new ConnectLimiter(MAX_PARALLEL_CONNECTS);
     /** Nodes that were connected before: they need not wait behind those that never answered. */
     private final Set<String> reached = ConcurrentHashMap.newKeySet();
+
+    /** What the connection to each node has shown. */
+    private final Map<String, ServerIdentity> identities = new ConcurrentHashMap<>();
 
     private volatile Runnable onConnectionLost = () -> {};
 
@@ -102,8 +107,12 @@ final class LettuceTransport implements Transport {
         NodeLink link = links.computeIfAbsent(
                 node.hostAndPort(),
                 address -> new NodeLink(
-                        () -> connect(node), reached.contains(address), options.limits(), System::nanoTime));
+                        () -> connect(node, options.servers().search(node)),
+                        reached.contains(address),
+                        options.limits(),
+                        System::nanoTime));
         return link.connection()
+                .thenCompose(connection -> requireExpected(node, connection))
                 .thenCompose(connection -> dispatch(connection, commands)
                         .toCompletableFuture()
                         .orTimeout(fallbackTimeoutMillis(commands), TimeUnit.MILLISECONDS))
@@ -206,7 +215,8 @@ final class LettuceTransport implements Transport {
                 .awaitUninterruptibly(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     }
 
-    private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connect(NodeAddress node) {
+    private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connect(
+            NodeAddress node, ExpectedServers.Search search) {
         return options.route(node)
                 .thenCompose(endpoint -> HostResolver.resolved(endpoint)
                         .orTimeout(2 * options.limits().connectTimeout().toMillis(), TimeUnit.MILLISECONDS))
@@ -220,56 +230,89 @@ final class LettuceTransport implements Transport {
                     return connection;
                 })
                 .thenCompose(connection -> logIn(node, connection)
-                        .thenCompose(done -> setClientName(connection))
-                        .whenComplete((done, refused) -> {
-                            if (refused != null) {
+                        .thenCompose(done -> greet(node, connection, ClientName.COMMANDS, search))
+                        .whenComplete((isExpected, refused) -> {
+                            if (refused != null || !isExpected) {
                                 connection.closeAsync();
                             }
                         })
-                        .thenApply(done -> connection));
+                        .thenCompose(isExpected ->
+                                isExpected ? CompletableFuture.completedStage(connection) : connect(node, search)));
+    }
+
+    /** Like {@link DirectSocket#requireExpected}. */
+    private CompletionStage<StatefulRedisConnection<byte[], byte[]>> requireExpected(
+            NodeAddress node, StatefulRedisConnection<byte[], byte[]> connection) {
+        if (options.servers().isExpected(node, identities.getOrDefault(node.hostAndPort(), ServerIdentity.UNKNOWN))) {
+            return CompletableFuture.completedStage(connection);
+        }
+        return greet(node, connection, List.of(), options.servers().search(node))
+                .thenCompose(isExpected -> isExpected
+                        ? CompletableFuture.completedStage(connection)
+                        : connection
+                                .closeAsync()
+                                .thenCompose(closed -> CompletableFuture.failedStage(new ClosedChannelException())));
     }
 
     /**
      * Logs in. A node that only other nodes have listed must first show that it requires a password. Lettuce's own handshake is not used: there a refusal races with
      * the close of the connection, and may get lost.
      */
-    private CompletionStage<Void> logIn(NodeAddress node, StatefulRedisConnection<byte[], byte[]> connection) {
+    private CompletionStage<Boolean> logIn(NodeAddress node, StatefulRedisConnection<byte[], byte[]> connection) {
         SecretSupplier secrets = options.secrets();
-        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+        CompletionStage<Boolean> done = CompletableFuture.completedStage(true);
         return secrets.secretFor(node)
                 .filter(usual -> secrets.isUnconfirmed(node))
-                .map(usual -> sendAndCheck(connection, List.of(NodeCommand.of("PING")), usual::requireWanted))
+                .map(usual -> exchange(connection, List.of(NodeCommand.of("PING")), replies -> {
+                    usual.requireWanted(replies.getFirst());
+                    return true;
+                }))
                 .orElse(done)
                 .thenCompose(wanted -> secrets.confirmedFor(node))
-                .thenCompose(secret -> secret.map(known ->
-                                sendAndCheck(connection, List.of(known.command()), NodeSecret::requireAccepted))
+                .thenCompose(secret -> secret.map(known -> exchange(connection, List.of(known.command()), replies -> {
+                            NodeSecret.requireAccepted(replies.getFirst());
+                            return true;
+                        }))
                         .orElse(done));
     }
 
-    private CompletionStage<Void> setClientName(StatefulRedisConnection<byte[], byte[]> connection) {
-        AtomicBoolean lacksHello = new AtomicBoolean();
-        return sendAndCheck(connection, ClientName.COMMANDS, reply -> {
-                    ClientName.requireServed(reply);
-                    lacksHello.set(reply.isUnknownCommand());
-                })
-                .thenCompose(done -> lacksHello.get()
-                        ? sendAndCheck(connection, List.of(ClientName.WITHOUT_HELLO), ClientName::requireServed)
-                        : CompletableFuture.completedStage(null));
+    /** Names the connection, and returns whether it has reached the expected server. */
+    private CompletionStage<Boolean> greet(
+            NodeAddress node,
+            StatefulRedisConnection<byte[], byte[]> connection,
+            List<NodeCommand> greeting,
+            ExpectedServers.Search search) {
+        List<NodeCommand> commands =
+                ClusterGateway.flat(List.of(greeting, options.servers().questions(node)));
+        return exchange(connection, commands, replies -> {
+            for (NodeReply reply : replies) {
+                ClientName.requireServed(reply);
+            }
+            ServerIdentity shown = ServerIdentity.of(replies.subList(greeting.size(), replies.size()));
+            if (!search.accepts(shown)) {
+                return false;
+            }
+            identities.put(node.hostAndPort(), shown);
+            if (!greeting.isEmpty() && replies.getFirst().isUnknownCommand()) {
+                var unused = dispatch(connection, List.of(ClientName.WITHOUT_HELLO));
+            }
+            return true;
+        });
     }
 
-    private interface ReplyCheck {
-        void accept(NodeReply reply) throws IOException;
+    private interface ReplyReader<T> {
+        T read(List<NodeReply> replies) throws IOException;
     }
 
-    /** Sends commands, and checks the first reply. */
-    private CompletionStage<Void> sendAndCheck(
-            StatefulRedisConnection<byte[], byte[]> connection, List<NodeCommand> commands, ReplyCheck check) {
+    /** Sends the commands that prepare a connection, and reads their replies. */
+    private <T> CompletionStage<T> exchange(
+            StatefulRedisConnection<byte[], byte[]> connection, List<NodeCommand> commands, ReplyReader<T> reader) {
         return dispatch(connection, commands)
                 .toCompletableFuture()
                 .orTimeout(fallbackTimeoutMillis(List.of()), TimeUnit.MILLISECONDS)
-                .thenAccept(replies -> {
+                .thenApply(replies -> {
                     try {
-                        check.accept(replies.getFirst());
+                        return reader.read(replies);
                     } catch (IOException refused) {
                         throw new CompletionException(refused);
                     }

@@ -46,11 +46,11 @@ final class LockLink {
     /** Connects if needed, names the connection, and only then lists all connections. Of two programs that do so, at least one sees the other. */
     NodeReply nameAndList(String name) {
         try {
-            DirectSocket open = connection();
-            open.timeout(options.limits().connectTimeout().toMillis());
             // servers without HELLO may also lack the filter
             NodeCommand question = knowsHello ? LockRival.QUESTION : NodeCommand.of("CLIENT", "LIST");
-            open.write(List.of(naming(name), question));
+            DirectSocket open = send(
+                    List.of(naming(name), question),
+                    options.limits().connectTimeout().toMillis());
             NodeReply named = open.reply();
             NodeReply list = open.reply(CommandPolicy.bound(question));
             if (knowsHello && named.isUnknownCommand()) {
@@ -67,9 +67,7 @@ final class LockLink {
     /** Names the open connection again, which needs no ACL right and shows that this program is alive. Returns whether the server has answered. */
     boolean beat(String name) {
         try {
-            DirectSocket open = connection();
-            open.timeout(HEARTBEAT_TIMEOUT_MILLIS);
-            open.ask(naming(name));
+            send(List.of(naming(name)), HEARTBEAT_TIMEOUT_MILLIS).reply();
             return true;
         } catch (IOException e) {
             close();
@@ -91,7 +89,12 @@ final class LockLink {
     NodeReply kill(String id) {
         NodeCommand kill = NodeCommand.of("CLIENT", "KILL", "ID", id);
         try {
-            return log.run(server, kill, reply -> reply, () -> connection().ask(kill));
+            return log.run(
+                    server,
+                    kill,
+                    reply -> reply,
+                    () -> send(List.of(), options.limits().connectTimeout().toMillis())
+                            .ask(kill));
         } catch (IOException e) {
             close();
             return FailureText.reply(e);
@@ -102,11 +105,15 @@ final class LockLink {
         return knowsHello ? NodeCommand.of("HELLO", "2", "SETNAME", name) : NodeCommand.of("CLIENT", "SETNAME", name);
     }
 
-    private DirectSocket connection() throws IOException {
+    /** @param commands that do no harm at another server */
+    private DirectSocket send(List<NodeCommand> commands, long timeoutMillis) throws IOException {
         DirectSocket open = socket;
         if (open == null) {
-            open = DirectSocket.open(options, server, List.of());
+            open = DirectSocket.open(options, server, List.of(), commands, timeoutMillis);
             socket = open;
+        } else {
+            open.timeout(timeoutMillis);
+            open.write(commands);
         }
         return open;
     }

@@ -25,6 +25,7 @@ import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Pacing;
@@ -32,7 +33,6 @@ import org.clusterarium.model.deployment.SecretLabels;
 import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.deployment.Verdict;
 import org.clusterarium.model.plan.LockClaim;
-import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -83,21 +83,34 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         this.defaultView = new View(CommandPolicy::permits, false, polling);
     }
 
-    /** Makes a gateway without Lettuce, for a command that is over in a second. */
+    /** Makes a gateway without Lettuce, for one command. It {@linkplain #holdServers holds its servers} as long as it lives. */
     public static ServerGateway forCommandLine(GatewayOptions options) {
+        options.servers().hold();
         return new ServerGateway(options, true);
     }
 
     /**
      * From now on sends the password only to these addresses, and to addresses that enough members list.
      *
-     * @param named addresses that the user named, or that were reached in an earlier session
+     * @param seeds addresses that the user named
+     * @param earlier addresses that were reached in an earlier session
      */
-    public void trustOnly(Collection<NodeAddress> named) {
+    public void trustOnly(Collection<NodeAddress> seeds, Collection<NodeAddress> earlier) {
+        List<NodeAddress> named = new ArrayList<>(seeds);
+        options.routes().entries().forEach(entry -> named.add(entry.reachable()));
+        options.servers().name(named);
         trust.trustSeeds(named);
-        trust.trustSeeds(options.routes().entries().stream()
-                .map(AddressMap.Entry::reachable)
-                .toList());
+        trust.trustSeeds(earlier);
+    }
+
+    @Override
+    public Runnable holdServers() {
+        return options.servers().hold();
+    }
+
+    /** Whether the server at a reachable address has proven its identity. A proxy cannot. */
+    public boolean isProven(NodeAddress server) {
+        return options.servers().isProven(server);
     }
 
     /** Sets the reply timeout of operations and of the command line. It is short during discovery, so that a hanging server is reported soon. */
@@ -407,8 +420,9 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
 
         @Override
-        public void reportView(NodeAddress node, ClusterTopology view, Set<String> histories) {
-            trust.recordView(reachable(node), view, histories, routes);
+        public void reportListing(NodeAddress node, Listing listing) {
+            trust.recordView(reachable(node), listing.view(), listing.histories(), routes);
+            options.servers().record(reachable(node), listing, routes);
         }
 
         @Override

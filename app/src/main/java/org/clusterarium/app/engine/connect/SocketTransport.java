@@ -13,11 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.clusterarium.app.engine.connect.DirectSocket.DirectConnector;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -171,10 +169,11 @@ final class SocketTransport implements Transport {
             int answered = 0;
             Optional<NodeReply> rejection = Optional.empty();
             try {
-                DirectSocket socket = connector.connection();
-                CommandBuffer buffer = new CommandBuffer();
-                together.forEach(request -> request.commands().forEach(buffer::add));
-                socket.write(buffer);
+                List<NodeCommand> commands = new ArrayList<>();
+                together.forEach(request -> commands.addAll(request.commands()));
+                DirectSocket socket = connector.send(
+                        commands,
+                        timeoutMillis.getAsLong() + together.getFirst().waitMillis());
                 for (; answered < together.size(); answered++) {
                     Request request = together.get(answered);
                     List<NodeReply> replies = new ArrayList<>(request.commands().size());

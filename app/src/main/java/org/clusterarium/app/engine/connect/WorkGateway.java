@@ -55,6 +55,11 @@ public interface WorkGateway extends DataSource {
         return ClusterLock.NONE;
     }
 
+    /** Refuses a server that takes the place of another, unless by a restart or a failover. Work holds its servers from its checks to its end, and then runs the result. */
+    default Runnable holdServers() {
+        return () -> {};
+    }
+
     /** Receives a stream of bytes in chunks of any size. */
     @FunctionalInterface
     interface ByteReceiver {

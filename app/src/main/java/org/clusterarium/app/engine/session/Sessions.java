@@ -75,7 +75,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
         SecretSupplier secrets = environment.secrets(request, settings);
         ServerGateway gateway = ServerGateway.forCommandLine(
                 gatewayOptions(settings, options, secrets, environment.tunnel(settings), audit, troubles));
-        gateway.trustOnly(settings.known());
+        gateway.trustOnly(settings.seeds(), settings.lastKnown());
         gateway.timeout(GatewayLimits.REMOTE.commandTimeout());
         try {
             List<NodeAddress> seeds = request.seeds().isEmpty() ? seedsOrOthers(gateway, settings) : settings.seeds();
@@ -83,7 +83,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
                     new Session.SentinelLookup(gateway, environment.sentinelSecret(request), seeds);
             MappedSurvey survey =
                     MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap(), sentinels.known());
-            List<Trouble> atFirst = troubles.now();
+            List<Trouble> reasons = troubles.now();
             boolean mayBeSentinels =
                     survey.answers().isEmpty() && !troubles.speakingResp(seeds).isEmpty();
             if (mayBeSentinels && !sentinels.ofSeeds().isEmpty()) {
@@ -91,11 +91,12 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
                         .map(settings.addressMap()::reachable)
                         .toList();
                 survey = MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap(), sentinels.known());
+                reasons = survey.missed(troubles.now(), seeds);
             }
             boolean isEnough = !options.needsServers() && !sentinels.known().isEmpty();
             if (survey.answers().isEmpty() && !isEnough) {
                 throw new IOException(
-                        new NoAnswerText(settings, gateway, secrets, troubleWords).of(sentinels.known(), atFirst));
+                        new NoAnswerText(settings, gateway, secrets, troubleWords).of(sentinels.known(), reasons));
             }
             if (guard != null) {
                 Set<String> places = survey.places(seeds);
@@ -109,7 +110,10 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
 
             warnOfGuessedAddresses(survey.guessed());
             warnOfUnencryptedPassword(settings, secrets, answers);
-            List<NodeAddress> expected = expected(gateway, seeds, survey.unvisited(settings.addressMap()));
+            warnOfUnprovenServers(gateway, answers);
+            // clients are redirected to the announced addresses, so those should answer too
+            List<NodeAddress> expected = Stream.concat(seeds.stream(), survey.unvisited(settings.addressMap()).stream())
+                    .toList();
             return new Session(
                     gateway, secrets, answers, survey.missed(troubles.now(), expected), troubles::now, sentinels);
         } catch (IOException | RuntimeException e) {
@@ -146,13 +150,6 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
                 .toList();
     }
 
-    /** The addresses that should answer: the seeds, and those to which the nodes redirect clients. A PING to the latter shows whether a server is there. */
-    private static List<NodeAddress> expected(
-            ServerGateway gateway, List<NodeAddress> seeds, List<NodeAddress> announced) {
-        announced.forEach(address -> gateway.forPolling().ask(address, NodeCommand.of("PING")));
-        return Stream.concat(seeds.stream(), announced.stream()).toList();
-    }
-
     /**
      * Begins to watch servers outside this program, in mode OBSERVE; returns at once, whether they answer or not.
      *
@@ -181,7 +178,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
         NodeTroubles troubles = new NodeTroubles(WallClock::micros);
         ServerGateway gateway =
                 new ServerGateway(gatewayOptions(settings, Options.WATCH, secrets, tunnel, audit, log, troubles));
-        gateway.trustOnly(settings.known());
+        gateway.trustOnly(settings.seeds(), settings.lastKnown());
         RemoteSession session = new RemoteSession(
                 settings,
                 gateway,
@@ -225,6 +222,18 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
                         node -> warnings.accept(
                                 "the password went to " + node.hostAndPort()
                                         + " without encryption, and this is another network than that of the named nodes; --tls or --ssh encrypts it"));
+    }
+
+    private void warnOfUnprovenServers(ServerGateway gateway, List<NodeObservation> answers) {
+        String unproven = answers.stream()
+                .map(NodeObservation::address)
+                .filter(server -> !gateway.isProven(server))
+                .map(NodeAddress::hostAndPort)
+                .collect(Collectors.joining(", "));
+        if (!unproven.isEmpty()) {
+            warnings.accept("no run id or node id from " + unproven
+                    + ", so it is not proven that each connection reaches the same server");
+        }
     }
 
     private void warnOfGuessedAddresses(AddressMap guessed) {

@@ -71,7 +71,7 @@ public final class ConnectionTester {
                 settings.addressMap(),
                 tunnel,
                 new Listeners(List.of(troubles, log))));
-        gateway.trustOnly(settings.known());
+        gateway.trustOnly(settings.seeds(), settings.lastKnown());
         this.sentinels = new SentinelSurvey(gateway, gateway::routes, ofSentinels, WallClock::micros);
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.observe.NodeLocations;
 import org.clusterarium.model.parse.ClusterNodesParser;
@@ -102,7 +103,7 @@ public final class AddressGuess {
                             .filter(node -> node.has(NodeFlag.MYSELF) && sought.contains(node.id()))
                             .findFirst()
                             .map(ClusterNode::id);
-                    id.ifPresent(known -> gateway.reportView(address, view, Set.of()));
+                    id.ifPresent(known -> gateway.reportListing(address, Listing.ofCluster(view)));
                     return id;
                 })
                 .exceptionally(nonsense -> Optional.empty());

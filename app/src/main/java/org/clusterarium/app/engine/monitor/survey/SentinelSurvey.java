@@ -277,7 +277,7 @@ public final class SentinelSurvey {
                 .thenCompose(replies -> reader.report(address, target, replies))
                 .thenApply(found -> {
                     found.ifPresent(
-                            report -> gateway.forPolling().reportView(target, SentinelViews.known(report), Set.of()));
+                            report -> gateway.forPolling().reportListing(target, SentinelViews.listing(report)));
                     return found;
                 })
                 .exceptionally(nonsense -> Optional.empty());

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -134,7 +135,8 @@ public final class Survey {
          */
         public static MappedSurvey of(
                 ClusterGateway watcher, List<NodeAddress> seeds, AddressMap given, SentinelReports sentinels) {
-            List<NodeObservation> answers = surveyMembers(watcher, seeds, given, sentinels);
+            List<NodeObservation> answers =
+                    atAnnouncedAddresses(watcher, surveyMembers(watcher, seeds, given, sentinels), given);
             NodeLocations found = NodeLocations.of(answers);
             AddressMap routes = given.with(AddressMap.of(found.routes()).entries());
             if (!found.isInOtherNetwork() || !found.isIncomplete()) {
@@ -167,6 +169,10 @@ public final class Survey {
          * @param given the address map that the user has configured
          */
         public List<NodeAddress> unvisited(AddressMap given) {
+            return unvisited(answers, given);
+        }
+
+        private static List<NodeAddress> unvisited(List<NodeObservation> answers, AddressMap given) {
             NodeLocations found = NodeLocations.of(answers);
             List<NodeAddress> unvisited = new ArrayList<>();
             for (NodeRoute route : found.isInOtherNetwork() ? List.<NodeRoute>of() : found.routes()) {
@@ -175,6 +181,23 @@ public final class Survey {
                 }
             }
             return unvisited;
+        }
+
+        /** Prefers a node's own address to the seed at which it was found. The seed may be a load balancer, where a connection rarely reaches that node again. */
+        private static List<NodeObservation> atAnnouncedAddresses(
+                ClusterGateway watcher, List<NodeObservation> answers, AddressMap given) {
+            NodeReader reader = new NodeReader(watcher, WallClock::micros, new ReaderContext(given::announced));
+            Map<Optional<NodeId>, NodeObservation> direct = new HashMap<>();
+            NodeQueries.each(unvisited(answers, given), address -> reader.read(address, Optional.empty()))
+                    .values()
+                    .forEach(answer ->
+                            answer.filter(one -> one.id().isPresent()).ifPresent(one -> direct.put(one.id(), one)));
+            return direct.isEmpty()
+                    ? answers
+                    : answers.stream()
+                            .map(answer -> direct.getOrDefault(answer.id(), answer))
+                            .distinct()
+                            .toList();
         }
 
         /** Keeps only the troubles of addresses where a server is expected: the seeds, and the reachable addresses of members. */

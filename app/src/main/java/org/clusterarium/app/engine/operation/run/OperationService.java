@@ -379,12 +379,14 @@ public final class OperationService implements SessionWork {
     /** Makes the operation the latest one, and runs its steps on a new thread. */
     private OperationProgress launch(OperationRun operation, ClusterLock lock, OperationRun.Attempt attempt) {
         Thread thread = Thread.ofPlatform().name("operation").daemon().unstarted(() -> {
+            Runnable release = session.gateway().holdServers();
             try {
                 attempt.run();
             } catch (IOException | RuntimeException e) {
                 LOG.warn("The operation {} stopped", operation.journal().getFileName(), e);
                 operation.problem(Optional.of(Reason.of(e)));
             } finally {
+                release.run();
                 onAttemptEnded(operation, lock);
             }
         });

@@ -86,7 +86,7 @@ class SentinelSurveyTest {
     /** Anybody who may publish at a server can announce a Sentinel there. */
     @Test
     void anUnconfirmedSentinelGetsNoPassword() {
-        gateway.trustOnly(List.of(NodeAddress.of("127.0.0.1", 1)));
+        gateway.trustOnly(List.of(NodeAddress.of("127.0.0.1", 1)), List.of());
         List<String> heard = Collections.synchronizedList(new ArrayList<>());
         RespServer.Failure closed = new RespServer.Failure("NOAUTH Authentication required.");
         try (RedisProcess server = RedisProcess.start();
