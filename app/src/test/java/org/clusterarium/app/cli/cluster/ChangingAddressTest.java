@@ -132,7 +132,7 @@ class ChangingAddressTest {
     @ParameterizedTest
     @EnumSource
     void commandsOnAMasterAndItsReplica(Front kind) {
-        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_SERVER, 1);
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
                 RedisProcess other = RedisProcess.start();
                 RedisProcess target = RedisProcess.start()) {
             other.send("SET", STRANGE, "value");
@@ -153,11 +153,11 @@ class ChangingAddressTest {
     @ParameterizedTest
     @EnumSource
     void commandsOnSentinels(Front kind) {
-        try (TestDeployment shop = TestDeployment.replicated(TestServer.REDIS_SERVER, 1)
-                        .withSentinels(TestServer.REDIS_SERVER, 3);
+        try (TestDeployment shop = TestDeployment.replicated(TestServer.REDIS_7, 1)
+                        .withSentinels(TestServer.REDIS_7, 3);
                 RedisProcess cache = RedisProcess.start();
                 RedisProcess other = RedisProcess.startSentinel(
-                        TestServer.REDIS_SERVER,
+                        TestServer.REDIS_7,
                         "sentinel monitor " + STRANGE + " 127.0.0.1 "
                                 + cache.address().port() + " 1")) {
             use(kind, shop.sentinels(), other);
