@@ -71,12 +71,12 @@ class ChangingAddressTest {
         run("cluster info @", () -> says(KEYS + " keys"));
         run("cluster keys @ --match key:*", () -> IntStream.range(0, KEYS).allMatch(i -> says("key:" + i)));
         run("cluster key @ key:0", () -> says("string"));
-        run("keys report --from @ --yes", () -> says(KEYS + " keys"));
+        run("keys report --from @", () -> says(KEYS + " keys"));
         run("cluster config @", () -> says("same configuration"));
         for (String command : List.of("slowlog @", "clients @", "latency @", "hotkeys @ --seconds 1 --yes")) {
             run("cluster " + command, () -> true);
         }
-        run("sim forecast @ --runs 1", () -> true);
+        run("sim forecast --from @ --runs 1", () -> true);
     }
 
     private void copy(RedisProcess single) {
@@ -109,10 +109,10 @@ class ChangingAddressTest {
         long keys = keys(behind);
         String move = "cluster reshard @ --from " + id(first) + " --to " + id(behind.get(1)) + " --slots 200";
         Path plan = folder.resolve("move.clusterarium-plan");
-        new Commands(folder).execute((move.replace("@", at(first)) + " --save-plan " + plan).split(" "));
+        new Commands(folder).execute((move.replace("@", at(first)) + " --dry-run --save " + plan).split(" "));
         run("cluster plan " + plan + " @", () -> says("200"));
-        run("cluster apply " + plan + " @ --yes", () -> ownsFrom(first, 200) && keys(behind) == keys);
-        run(move + " --yes", () -> !ownsFrom(first, 0) && keys(behind) == keys);
+        run("cluster apply " + plan + " @ --yes", () -> ownsUpTo(first, 5260) && keys(behind) == keys);
+        run(move + " --yes", () -> !ownsUpTo(first, 5460) && keys(behind) == keys);
         run("cluster rebalance @ --yes", () -> keys(behind) == keys);
         first.send("CLUSTER", "SETSLOT", "3000", "MIGRATING", id(behind.get(1)));
         run("cluster fix @ --yes", () -> !first.ask("CLUSTER", "NODES").contains("->-") && keys(behind) == keys);
@@ -153,8 +153,8 @@ class ChangingAddressTest {
     @ParameterizedTest
     @EnumSource
     void commandsOnSentinels(Front kind) {
-        try (TestDeployment shop = TestDeployment.replicated(TestServer.REDIS_7, 1)
-                        .withSentinels(TestServer.REDIS_7, 3);
+        try (TestDeployment shop =
+                        TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 3);
                 RedisProcess cache = RedisProcess.start();
                 RedisProcess other = RedisProcess.startSentinel(
                         TestServer.REDIS_7,
@@ -163,7 +163,7 @@ class ChangingAddressTest {
             use(kind, shop.sentinels(), other);
             RedisProcess replica = shop.server(1);
 
-            run("sentinel check @", () -> true);
+            run("sentinel check @", () -> says("Would fail over: yes"));
             run("sentinel info @", () -> says("main"));
             run("sentinel set @ main parallel-syncs 7 --yes", () -> allSentinelsSay("parallel-syncs", "7"));
             run(
@@ -196,7 +196,9 @@ class ChangingAddressTest {
                     new ArrayList<>(List.of(line.replace("@", address).split(" ")));
             if (front != Front.BALANCED) {
                 words.addAll(words.indexOf(address) + 1, List.of("--address-map", first.hostAndPort() + "=" + address));
-                forwarder.atRequest(front == Front.REDIRECTED ? 1 : 3 + runs % 4, () -> {
+                // a migration first asks on a connection of its own whether the source wants a password
+                int start = line.startsWith("migrate") ? 2 : 1;
+                forwarder.atRequest(front == Front.REDIRECTED ? start : 3 + runs % 4, () -> {
                     forwarder.redirect(stranger.address());
                     if (front == Front.EXCHANGED) {
                         forwarder.cut();
@@ -204,7 +206,7 @@ class ChangingAddressTest {
                 });
             }
             int code = commands.execute(words.toArray(String[]::new));
-            boolean isDone = code == 0 || code == 5;
+            boolean isDone = code == 0 || code == 4 || code == 5 && !says("Not verified");
             boolean isAsExpected = isDone ? isRight.getAsBoolean() : front != Front.BALANCED && code != 2;
             if (!isAsExpected
                     || commands.said().contains(STRANGE)
@@ -291,10 +293,10 @@ class ChangingAddressTest {
                         .equals(value));
     }
 
-    private static boolean ownsFrom(RedisProcess node, int slot) {
+    private static boolean ownsUpTo(RedisProcess node, int slot) {
         return node.ask("CLUSTER", "NODES")
                 .lines()
-                .anyMatch(line -> line.contains("myself") && line.contains(" " + slot + "-"));
+                .anyMatch(line -> line.contains("myself") && line.endsWith("-" + slot));
     }
 
     private static boolean has(RedisProcess server, String info) {
