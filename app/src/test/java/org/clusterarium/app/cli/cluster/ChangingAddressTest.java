@@ -71,12 +71,14 @@ class ChangingAddressTest {
         run("cluster info @", () -> says(KEYS + " keys"));
         run("cluster keys @ --match key:*", () -> IntStream.range(0, KEYS).allMatch(i -> says("key:" + i)));
         run("cluster key @ key:0", () -> says("string"));
-        run("keys report --from @", () -> says(KEYS + " keys"));
+        run(
+                "keys report --from @ --from " + at(behind.get(1)) + " --from " + at(behind.get(2)),
+                () -> says(KEYS + " keys"));
         run("cluster config @", () -> says("same configuration"));
         for (String command : List.of("slowlog @", "clients @", "latency @", "hotkeys @ --seconds 1 --yes")) {
             run("cluster " + command, () -> true);
         }
-        run("sim forecast --from @ --runs 1", () -> true);
+        run("sim forecast --from @ --runs 1 --kill " + at(behind.get(1)), () -> true);
     }
 
     private void copy(RedisProcess single) {

@@ -14,6 +14,7 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.observe.ServerIdentity;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,9 @@ class DirectSocketTest {
             FutureTask<Socket> greeted = new FutureTask<>(() -> {
                 Socket node = server.accept();
                 node.getOutputStream()
-                        .write("+OK\r\n".repeat(ClientName.COMMANDS.size()).getBytes(StandardCharsets.US_ASCII));
+                        .write("+OK\r\n"
+                                .repeat(ClientName.COMMANDS.size() + ServerIdentity.QUESTIONS.size())
+                                .getBytes(StandardCharsets.US_ASCII));
                 return node;
             });
             Thread.startVirtualThread(greeted);

@@ -14,11 +14,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.RespReader.ReplyBound;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.observe.ServerIdentity;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,7 +49,9 @@ class EndlessReplyTest {
         private void serve() {
             try (Socket client = socket.accept()) {
                 OutputStream out = client.getOutputStream();
-                for (NodeCommand greeting : greets ? ClientName.COMMANDS : List.<NodeCommand>of()) {
+                for (NodeCommand greeting : greets
+                        ? ClusterGateway.flat(List.of(ClientName.COMMANDS, ServerIdentity.QUESTIONS))
+                        : List.<NodeCommand>of()) {
                     client.getInputStream().skipNBytes(greeting.encoded().length);
                     out.write("+OK\r\n".getBytes(StandardCharsets.US_ASCII));
                 }

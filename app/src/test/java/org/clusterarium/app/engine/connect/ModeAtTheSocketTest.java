@@ -119,9 +119,13 @@ class ModeAtTheSocketTest {
             "xlen",
             "zcard");
 
-    /** Each connection names itself with exactly these words. */
-    private static final Set<String> GREETING =
-            Set.of("hello 2 setname clusterarium", "client setinfo lib-name clusterarium");
+    /** Each connection names itself and asks for the server's identity with exactly these words. */
+    private static final Set<String> GREETING = Set.of(
+            "hello 2 setname clusterarium",
+            "client setinfo lib-name clusterarium",
+            "info server",
+            "cluster myid",
+            "info replication");
 
     private static final Set<String> ADMINISTRATION = Set.of(
             "acl|deluser",

@@ -42,7 +42,12 @@ class SocketTransportTest {
         Visit(ServerSocket server) throws IOException {
             socket = server.accept();
             in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
-            for (String greeting : List.of("HELLO 2 SETNAME clusterarium", "CLIENT SETINFO LIB-NAME clusterarium")) {
+            for (String greeting : List.of(
+                    "HELLO 2 SETNAME clusterarium",
+                    "CLIENT SETINFO LIB-NAME clusterarium",
+                    "INFO server",
+                    "CLUSTER MYID",
+                    "INFO replication")) {
                 assertThat(heard()).isEqualTo(greeting);
                 say("+OK");
             }
