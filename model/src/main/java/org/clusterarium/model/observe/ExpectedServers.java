@@ -249,7 +249,8 @@ public final class ExpectedServers {
     /** A server's facts about a member that it has lost are old, and a restart changes them. So only a current link contradicts, but a foreign loopback address needs proof. */
     private boolean objects(Report report, NodeAddress address, ServerIdentity shown) {
         Listing listing = report.listing();
-        if (shown.isMemberBy(listing)) {
+        // a user who may not run CLUSTER MYID learns the node id from the first poll, which leaves out strangers
+        if (shown.isMemberBy(listing) || listing.view().has(Capability.BUS) && !shown.isComplete()) {
             return false;
         }
         boolean hasFacts = listing.view().has(Capability.BUS)
