@@ -12,6 +12,7 @@ import org.clusterarium.test.server.CliCluster;
 import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.views.page.ResultTable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,30 @@ class KeySpaceWindowTest {
             assertThat(window.get(
                             () -> List.copyOf(window.part(ResultTable.class).getItems())))
                     .hasSize(1);
+        }
+    }
+
+    @Test
+    void aBitmapShowsItsByteAndItsNameShowsItsSpace() throws IOException {
+        try (RedisProcess server = RedisProcess.start();
+                ConnectedWindow window = new ConnectedWindow(folder)) {
+            server.ask("SETBIT", "seen ", "0", "1");
+            window.operate(server.address().hostAndPort(), 1);
+            window.press("show.keysearch");
+            window.awaitText("key-tree", "\"seen \"");
+            window.onFx(() -> window.window().keys().chosen().open("seen ", 0));
+            Await.until(
+                    "the key is described",
+                    () -> window.get(() -> window.window()
+                            .keys()
+                            .chosen()
+                            .shown()
+                            .get()
+                            .flatMap(key -> key.details())
+                            .isPresent()));
+            window.onFx(() -> window.window().keys().chosen().reveal());
+            window.awaitText("key-details", "Stored as \"\\x80\"");
+            window.picture("key-decoded");
         }
     }
 

@@ -40,7 +40,7 @@ class HangingImportTest {
 
             hang.join();
             cluster.server(1).kill();
-            assertThat(exit).as(commands.said()).isZero();
+            assertThat(exit).as(commands.said()).isEqualTo(5);
             assertThat(commands.said())
                     .contains("1 slot moved", "If it still hangs, kill it")
                     .doesNotContain("[OK]");

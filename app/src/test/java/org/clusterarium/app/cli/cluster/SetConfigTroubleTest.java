@@ -83,7 +83,7 @@ class SetConfigTroubleTest {
     @Test
     void aNodeThatHidesItsValueIsNamedInTheResult() {
         cluster.send(3, "ACL", "SETUSER", "default", "-config");
-        run(0, "set-config timeout=77 --yes");
+        run(5, "set-config timeout=77 --yes");
         assertThat(commands.out())
                 .contains("have not got the new value: " + address(3))
                 .doesNotContain("[OK]");
