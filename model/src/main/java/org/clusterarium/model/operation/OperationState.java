@@ -206,7 +206,9 @@ public final class OperationState {
                 .map(Verification::what);
         Stream<Reason> unreached = Stream.of(operation.plan().unreached())
                 .filter(nodes -> !nodes.isEmpty())
-                .map(nodes -> Reason.of(PlanObstacle.CHECK_UNREACHED, nodes));
+                .map(nodes -> operation.plan().steps().stream().anyMatch(SentinelStep.class::isInstance)
+                        ? Reason.of(PlanObstacle.CHECK_SENTINELS_UNREACHED, nodes.size())
+                        : Reason.of(PlanObstacle.CHECK_UNREACHED, nodes));
         Stream<Reason> pinned = phase() == OperationPhase.DONE ? RolePin.warnings(this).stream() : Stream.empty();
         return Stream.of(unreached, pinned, doubted, unchecked)
                 .flatMap(some -> some)

@@ -233,6 +233,7 @@ public enum PlanObstacle implements ReasonCode {
     LOSS_REPEATS(
             "The move does not go on, because more keys could be lost: {0}. Roll it back or leave it, and remove the cause"),
     CHECK_TWO_VALUES("keys ({0}) stay on {1}, because {2} has other values for them. cluster check --deep names them"),
+    CHECK_SENTINELS_UNREACHED("{0} of the Sentinels did not answer, and did not get this change"),
     CHECK_UNREACHED("these nodes did not report the option, and have not got the new value: {0}"),
     HEIR_LACKS_KEYS("Replica {0} has only {1} of the {2} keys of its master. The failover would lose the others"),
     IMPORT_EVICTS(

@@ -230,7 +230,7 @@ public final class SentinelPlanner {
                 planner.plan.add(new SentinelStep.Monitor(name, master.withoutBus(), quorum, one.address()));
             }
         }
-        return planner.plan.build();
+        return planner.forAllSentinels();
     }
 
     /**
@@ -298,7 +298,7 @@ public final class SentinelPlanner {
         for (SentinelReports.Opinion one : planner.opinions(name)) {
             planner.plan.add(SentinelStep.Remove.of(one.master(), one.sentinel().address()));
         }
-        return planner.plan.build();
+        return planner.forAllSentinels();
     }
 
     /**
@@ -322,7 +322,7 @@ public final class SentinelPlanner {
                         name, option, value, before, one.sentinel().address()));
             }
         }
-        return planner.plan.build();
+        return planner.forAllSentinels();
     }
 
     /**
@@ -341,6 +341,15 @@ public final class SentinelPlanner {
                 .map(opinion -> AddressId.of(opinion.master().instance().address()))
                 .orElseThrow();
         return FailoverPlanner.plan(picture, new FailoverRequest(master, replica, true));
+    }
+
+    /** Sentinels tell each other of a new master, but of no other change. So a silent one misses this plan. */
+    private Plan forAllSentinels() {
+        return plan.build()
+                .withUnreached(reports.all().stream()
+                        .filter(one -> !one.answers())
+                        .map(SentinelReport::key)
+                        .toList());
     }
 
     private List<SentinelReports.Opinion> opinions(String name) {
