@@ -66,7 +66,7 @@ class SentinelOperationsTest {
                     () -> group.sentinel(2, "SENTINEL", "CKQUORUM", WatchedGroup.NAME)
                             .contains("NOQUORUM"));
             Outcome partly = program.run("sentinel", "set", first, WatchedGroup.NAME, "quorum", "2", "--yes");
-            assertThat(partly.exitCode()).as(partly.output()).isEqualTo(5);
+            assertThat(partly.code()).as(partly.output()).isEqualTo(5);
             assertThat(partly.output()).contains(group.sentinelAddress(3) + " does not answer and is not changed");
             succeed(program.run("sentinel", "reset", first, "--yes"));
             assertThat(group.sentinel(2, "INFO", "sentinel")).contains("slaves=2,sentinels=2");
