@@ -142,6 +142,28 @@ class MigrationWindowTest {
     }
 
     @Test
+    void aReplicaThatLacksKeysNeedsATickBeforeTheSwitch() throws IOException {
+        old.cli("HSET", "hash", "field", "1");
+        String directives = DIRECTIVES + "rename-command RESTORE PUT\nreplicaof 127.0.0.1 " + fresh.port() + "\n";
+        try (CliNode replica = CliNode.launch(Kind.REDIS_SERVER, FreePorts.next(1), folder, directives, "")) {
+            replica.awaitAnswer();
+            Await.until("the replica follows", 60, () -> replica.cli("INFO").contains("master_link_status:up"));
+            begin();
+            press("plan-switch");
+            window.awaitText("migration-plan", "has refused commands");
+            assertThat(window.<Boolean>get(window.node("migration-switch")::isDisabled))
+                    .isTrue();
+            isInspected = true;
+            inspect("replica-risk");
+
+            press("incomplete-replicas");
+            press("switch");
+
+            window.awaitText("migration-unverified", "Switched to new");
+        }
+    }
+
+    @Test
     void itCopiesSwitchesResumesAfterARestartAndSwitchesBack() {
         begin();
         old.cli("SET", "early", "1");
