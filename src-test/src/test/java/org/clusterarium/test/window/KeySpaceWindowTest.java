@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import javafx.scene.Node;
 import javafx.scene.control.ListView;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.test.server.CliCluster;
 import org.clusterarium.test.server.CliNode.Kind;
@@ -83,7 +85,11 @@ class KeySpaceWindowTest {
                             .flatMap(key -> key.details())
                             .isPresent()));
             window.onFx(() -> window.window().keys().chosen().reveal());
-            window.awaitText("key-details", "Stored as \"\\x80\"");
+            Node details = window.node("key-details");
+            Await.until(
+                    "the bytes are shown",
+                    () -> window.get(() -> details.lookup(".key-stored") instanceof TextInputControl bytes
+                            && bytes.getText().equals("Stored as \"\\x80\"")));
             window.picture("key-decoded");
         }
     }
