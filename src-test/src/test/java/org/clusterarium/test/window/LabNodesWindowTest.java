@@ -19,6 +19,9 @@ import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -434,6 +437,46 @@ class LabNodesWindowTest {
             assertThat(window.text("operation-strip"))
                     .containsOnlyOnce("nodes changed")
                     .doesNotContain("cluster");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRepairOfASplitBrainSavesTheOtherMasterFirst(boolean isSimulated) {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.REPLICATION, isSimulated, 3, 1, 2, 0, 5_000, 42));
+            awaitWritesTo(window, "A");
+            inject(window, new Fault.KillHost("host01"));
+            window.awaitText("health-state", "Outage");
+            window.press("wizard.failover");
+            begin(window);
+            window.click("operation-confirm-go");
+            finish(window);
+            inject(window, new Fault.BootHost("host01"));
+            window.press("show.state");
+            window.awaitText("doctor", "Make one a replica");
+            window.onFx(() -> ((Button) window.find(".doctor-action").getFirst()).fire());
+            window.click("wizard-next");
+            window.node("operation-apply");
+            window.picture("lab-split-plan-" + isSimulated);
+            window.click("operation-apply");
+            if (window.isShown("operation-confirm-go")) {
+                window.click("operation-confirm-go");
+            }
+
+            Await.until("the repair ends", TIMEOUT_SECONDS, () -> window.isShown("operation-close"), window::evidence);
+            window.picture("lab-split-repaired-" + isSimulated);
+            OperationState end = window.get(
+                            () -> window.window().moment().operations().orElseThrow())
+                    .current()
+                    .orElseThrow()
+                    .state();
+            assertThat(end.phase()).isEqualTo(OperationState.OperationPhase.DONE);
+            assertThat(end.checks())
+                    .extracting(Reason::what)
+                    .contains(isSimulated ? PlanObstacle.CHECKED_SIMULATED : PlanObstacle.CHECKED_SAVED_FIRST);
         }
     }
 
