@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.clusterarium</groupId>
   <artifactId>clusterarium</artifactId>
-  <version>1.0.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Clusterarium</name>
   <description>See, operate and break Redis® and Valkey clusters</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.clusterarium</groupId>
     <artifactId>clusterarium</artifactId>
-    <version>1.0.0</version>
+    <version>2.0.0</version>
   </parent>
   <artifactId>clusterarium-embedded-node</artifactId>
   <name>Clusterarium embedded-node</name>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.clusterarium</groupId>
     <artifactId>clusterarium</artifactId>
-    <version>1.0.0</version>
+    <version>2.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <!-- an ordinary module, because the tests of several others need it: a jar of test classes is missing where tests are skipped -->

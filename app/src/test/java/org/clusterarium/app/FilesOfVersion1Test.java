@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every version 1.x reads the files of 1.0.0. They come from a cluster of six servers, in which 100 slots moved and a master was killed. Never change
+ * Every later version reads the files of 1.0.0. They come from a cluster of six servers, in which 100 slots moved and a master was killed. Never change
  * them to make this test pass.
  */
 class FilesOfVersion1Test {

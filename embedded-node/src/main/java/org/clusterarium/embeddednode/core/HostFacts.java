@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** What a node learns from the process around it and the machine, most of it for INFO: supplied by the driver, constant or sampled when asked. */
 public interface HostFacts {
     /** Version of this program. */
-    String VERSION = "1.0.0";
+    String VERSION = "2.0.0";
 
     /** A node without a process, as in virtual time: every number is 0. */
     HostFacts NONE = new HostFacts() {};

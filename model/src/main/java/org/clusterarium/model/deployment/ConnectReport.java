@@ -15,13 +15,20 @@ import org.clusterarium.model.topology.Shape;
  * @param nodes all nodes of the deployment
  * @param denied the permissions found to be missing
  * @param uncreated whether these are cluster nodes that form no cluster yet: none knows another node or owns a slot
+ * @param unproven the servers that tell no node id or run id, such as proxies
  */
 public record ConnectReport(
-        Shape shape, List<SeedAnswer> seeds, List<NodeRoute> nodes, List<Permission> denied, boolean uncreated) {
+        Shape shape,
+        List<SeedAnswer> seeds,
+        List<NodeRoute> nodes,
+        List<Permission> denied,
+        boolean uncreated,
+        List<NodeAddress> unproven) {
     public ConnectReport {
         seeds = List.copyOf(seeds);
         nodes = List.copyOf(nodes);
         denied = List.copyOf(denied);
+        unproven = List.copyOf(unproven);
     }
 
     /** Whether at least one seed gave a usable answer. */

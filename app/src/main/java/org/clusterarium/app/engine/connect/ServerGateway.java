@@ -108,9 +108,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return options.servers().hold();
     }
 
-    /** Whether the server at a reachable address has proven its identity. A proxy cannot. */
-    public boolean isProven(NodeAddress server) {
-        return options.servers().isProven(server);
+    /** Those of these reachable addresses at which no server has proven its identity. A proxy cannot. */
+    public List<NodeAddress> unproven(List<NodeAddress> servers) {
+        return servers.stream()
+                .filter(server -> !options.servers().isProven(server))
+                .toList();
     }
 
     /** Sets the reply timeout of operations and of the command line. It is short during discovery, so that a hanging server is reported soon. */

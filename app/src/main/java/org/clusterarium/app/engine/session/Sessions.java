@@ -225,9 +225,9 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
     }
 
     private void warnOfUnprovenServers(ServerGateway gateway, List<NodeObservation> answers) {
-        String unproven = answers.stream()
-                .map(NodeObservation::address)
-                .filter(server -> !gateway.isProven(server))
+        String unproven = gateway
+                .unproven(answers.stream().map(NodeObservation::address).toList())
+                .stream()
                 .map(NodeAddress::hostAndPort)
                 .collect(Collectors.joining(", "));
         if (!unproven.isEmpty()) {

@@ -55,6 +55,9 @@ final class ReportWords {
                     .collect(Collectors.joining(" "));
             lines.add(new ConnectViewModel.Line(false, texts.get("report.denied", rules)));
         }
+        report.unproven()
+                .forEach(server -> lines.add(
+                        new ConnectViewModel.Line(false, texts.get("report.unproven", server.hostAndPort()))));
         return lines;
     }
 

@@ -199,7 +199,7 @@ class ConnectViewModelTest {
         assertThat(desk.opened).isEmpty();
 
         ConnectReport known = desk.answer;
-        desk.answer = new ConnectReport(known.shape(), known.seeds(), known.nodes(), known.denied(), true);
+        desk.answer = new ConnectReport(known.shape(), known.seeds(), known.nodes(), known.denied(), true, List.of());
         dialog.connect();
         assertThat(desk.opened).hasSize(1);
         assertThat(created).containsExactly("localhost:6380");
@@ -216,7 +216,8 @@ class ConnectViewModelTest {
                         Optional.of(NODE))),
                 List.of(new NodeRoute(NODE, new NodeAddress("172.17.0.2", 6379, 0), Optional.of(SEED))),
                 List.of(new Permission("cluster|info", Permission.Purpose.WATCH)),
-                false);
+                false,
+                List.of());
     }
 
     /** Answers every trial in the same way. */

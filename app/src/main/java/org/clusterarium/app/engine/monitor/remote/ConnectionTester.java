@@ -137,12 +137,19 @@ public final class ConnectionTester {
                         .map(NodeObservation::view)
                         .allMatch(view ->
                                 view.nodes().size() == 1 && view.assignedSlots().isEmpty());
-        NodeLocations found = NodeLocations.of(answers);
+        NodeLocations found = NodeLocations.of(
+                Survey.MappedSurvey.atAnnouncedAddresses(gateway.forPolling(), answers, settings.addressMap()));
         AddressGuess guess = new AddressGuess(gateway.forPolling(), asked);
         // guess addresses only if nodes are reached elsewhere: otherwise a silent member is dead, and neighbouring
         // ports must not get the password
         List<NodeRoute> ways = (found.isInOtherNetwork() ? guess.complete(found) : found).routes();
-        return new ConnectReport(shape, seeds, ways, denied, isClusterUncreated);
+        return new ConnectReport(
+                shape,
+                seeds,
+                ways,
+                denied,
+                isClusterUncreated,
+                gateway.unproven(answers.stream().map(NodeObservation::address).toList()));
     }
 
     private List<NodeAddress> reachable(SentinelReports sentinelReports) {

@@ -184,7 +184,7 @@ public final class Survey {
         }
 
         /** Prefers a node's own address to the seed at which it was found. The seed may be a load balancer, where a connection rarely reaches that node again. */
-        private static List<NodeObservation> atAnnouncedAddresses(
+        public static List<NodeObservation> atAnnouncedAddresses(
                 ClusterGateway watcher, List<NodeObservation> answers, AddressMap given) {
             NodeReader reader = new NodeReader(watcher, WallClock::micros, new ReaderContext(given::announced));
             Map<Optional<NodeId>, NodeObservation> direct = new HashMap<>();

@@ -1,0 +1,140 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.monitor.remote.ConnectionTester;
+import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.app.engine.session.Sessions;
+import org.clusterarium.app.engine.storage.Audits;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.deployment.ConnectReport;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.Forwarder;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class ServerIdentityTest {
+    @TempDir
+    private Path folder;
+
+    /** Seen through a port forward, the master is on another computer, and its replica announces a port that an unrelated server has on this one. */
+    @Test
+    void anUnrelatedServerAtAnAnnouncedLoopbackAddressIsNotUsed() {
+        try (RedisProcess mine = RedisProcess.start();
+                RedisProcess master = RedisProcess.start();
+                RedisProcess replica = RedisProcess.start(
+                        "--replicaof",
+                        "127.0.0.1",
+                        "" + master.address().port(),
+                        "--replica-announce-port",
+                        "" + mine.address().port());
+                Forwarder forwarder = new Forwarder(List.of(master.address()))) {
+            Await.until("it is in sync", () -> replica.ask("INFO").contains("master_link_status:up"));
+            Commands commands = new Commands(folder);
+            String seed = forwarder.address().hostAndPort();
+
+            assertThat(commands.execute("cluster", "set-config", seed, "slowlog-max-len=7", "--yes"))
+                    .as(commands.said())
+                    .isNotZero();
+
+            assertThat(commands.said()).contains(mine.address().hostAndPort() + " is the address of a member, but");
+            assertThat(mine.ask("INFO", "commandstats")).doesNotContain("config");
+
+            String route =
+                    mine.address().hostAndPort() + "=" + replica.address().hostAndPort();
+            commands.execute("cluster", "set-config", seed, "--address-map", route, "slowlog-max-len=7", "--yes");
+            assertThat(replica.send("CONFIG", "GET", "slowlog-max-len")
+                            .items()
+                            .getLast()
+                            .text())
+                    .as(commands.said())
+                    .contains("7");
+        }
+    }
+
+    @Test
+    void aServerThatTellsNoIdWorksAndIsNamed() {
+        try (RedisProcess node = RedisProcess.start("--cluster-enabled", "yes")) {
+            node.send("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
+            node.send("ACL", "SETUSER", "default", "-info", "-cluster|myid");
+            Commands commands = new Commands(folder);
+
+            assertThat(commands.execute("cluster", "call", node.address().hostAndPort(), "PING"))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(commands.err()).contains("not proven that each connection reaches the same server");
+            assertThat(test(ConnectionSettings.to("shop", List.of(node.address())))
+                            .unproven())
+                    .containsExactly(node.address().withoutBus());
+        }
+    }
+
+    @Test
+    void theWindowReachesEachNodeBehindALoadBalancer() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                Forwarder balancer = new Forwarder(cluster.addresses())) {
+            ConnectionSettings settings = ConnectionSettings.to("shop", List.of(balancer.address()));
+            assertThat(test(settings).proposal().entries())
+                    .as("no node is mapped to the balancer")
+                    .isEmpty();
+
+            try (RemoteSession session = watch(settings)) {
+                for (RedisProcess node : cluster.servers()) {
+                    String id = node.ask("CLUSTER", "MYID");
+                    Await.until(
+                            "the session knows " + id, () -> session.snapshot().answers(new NodeId(id)));
+                    for (int i = 0; i < 4; i++) {
+                        balancer.cut();
+                        session.gateway().forSteps().reconnect(node.address());
+                        assertThat(session.gateway()
+                                        .forSteps()
+                                        .ask(node.address(), NodeCommand.of("CLUSTER", "MYID"))
+                                        .text())
+                                .contains(id);
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void theWindowShowsTheServerThatHasTakenThePlaceOfAnother() {
+        try (RedisProcess first = RedisProcess.start();
+                RedisProcess second = RedisProcess.start();
+                Forwarder forwarder = new Forwarder(List.of(first.address()));
+                RemoteSession session = watch(ConnectionSettings.to("shop", List.of(forwarder.address())))) {
+            second.send("SET", "cart", "lamp");
+            Await.until("the first is shown", () -> !session.snapshot().nodes().isEmpty());
+
+            forwarder.redirect(second.address());
+            forwarder.cut();
+
+            Await.until(
+                    "the second is shown",
+                    () -> session.snapshot().nodes().values().stream().anyMatch(node -> node.keys() == 1));
+        }
+    }
+
+    private static RemoteSession watch(ConnectionSettings settings) {
+        return Sessions.watch(settings, SecretSupplier.NONE, Tunnel.NONE, Audits.inTemporaryFolder(settings));
+    }
+
+    private static ConnectReport test(ConnectionSettings settings) {
+        return ConnectionTester.test(
+                settings, SecretSupplier.NONE, Optional.empty(), Tunnel.NONE, ExchangeListener.NONE);
+    }
+}
