@@ -96,12 +96,11 @@ class ServerIdentityTest {
                 for (RedisProcess node : cluster.servers()) {
                     String id = node.ask("CLUSTER", "MYID");
                     Await.until(
-                            "the session knows " + id, () -> session.snapshot().answers(new NodeId(id)));
+                            "the session knows " + id, () -> session.latest().answers(new NodeId(id)));
                     for (int i = 0; i < 4; i++) {
                         balancer.cut();
-                        session.gateway().forSteps().reconnect(node.address());
+                        session.gateway().reconnect(node.address());
                         assertThat(session.gateway()
-                                        .forSteps()
                                         .ask(node.address(), NodeCommand.of("CLUSTER", "MYID"))
                                         .text())
                                 .contains(id);
@@ -118,14 +117,14 @@ class ServerIdentityTest {
                 Forwarder forwarder = new Forwarder(List.of(first.address()));
                 RemoteSession session = watch(ConnectionSettings.to("shop", List.of(forwarder.address())))) {
             second.send("SET", "cart", "lamp");
-            Await.until("the first is shown", () -> !session.snapshot().nodes().isEmpty());
+            Await.until("the first is shown", () -> !session.latest().nodes().isEmpty());
 
             forwarder.redirect(second.address());
             forwarder.cut();
 
             Await.until(
                     "the second is shown",
-                    () -> session.snapshot().nodes().values().stream().anyMatch(node -> node.keys() == 1));
+                    () -> session.latest().nodes().values().stream().anyMatch(node -> node.keys() == 1));
         }
     }
 
