@@ -134,6 +134,11 @@ public final class ExpectedServers {
         return expected.containsKey(address.hostAndPort());
     }
 
+    /** Whether connections to this address have reached different servers in turn. */
+    public synchronized boolean isBalanced(NodeAddress address) {
+        return balanced.contains(address.hostAndPort());
+    }
+
     /** Begins the search for a connection to the expected server. */
     public Search search(NodeAddress address) {
         return new Search(address);

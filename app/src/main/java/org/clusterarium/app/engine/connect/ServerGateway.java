@@ -108,6 +108,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return options.servers().hold();
     }
 
+    /** Whether a reachable address has turned out to be a load balancer. */
+    public boolean isBalanced(NodeAddress address) {
+        return options.servers().isBalanced(address);
+    }
+
     /** Those of these reachable addresses at which no server has proven its identity. A proxy cannot. */
     public List<NodeAddress> unproven(List<NodeAddress> servers) {
         return servers.stream()

@@ -98,7 +98,6 @@ class ServerIdentityTest {
                     Await.until(
                             "the session knows " + id, () -> session.latest().answers(new NodeId(id)));
                     for (int i = 0; i < 4; i++) {
-                        balancer.cut();
                         session.gateway().reconnect(node.address());
                         assertThat(session.gateway()
                                         .ask(node.address(), NodeCommand.of("CLUSTER", "MYID"))
@@ -106,6 +105,10 @@ class ServerIdentityTest {
                                 .contains(id);
                     }
                 }
+                Await.until(
+                        "no node depends on the balancer",
+                        () -> session.routes().entries().isEmpty());
+                assertThat(session.latest().nodes()).hasSize(3);
             }
         }
     }

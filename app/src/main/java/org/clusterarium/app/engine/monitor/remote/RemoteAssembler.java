@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ClientCertificate;
@@ -41,6 +42,10 @@ final class RemoteAssembler {
     /** Where nodes were last seen alone beside their cluster. */
     private final Set<NodeAddress> leftCluster = ConcurrentHashMap.newKeySet();
 
+    /** The announced addresses of nodes that were first found through a load balancer. Once one answers, it replaces the balancer as the node's route. */
+    private final Set<NodeAddress> behindBalancer = ConcurrentHashMap.newKeySet();
+
+    private final Predicate<NodeAddress> isBalanced;
     private final NodeTroubles troubles;
     private volatile AddressMap saved;
     private final Consumer<AddressMap> onRoutesChanged;
@@ -58,6 +63,7 @@ final class RemoteAssembler {
      */
     RemoteAssembler(ConnectionSettings settings, ServerGateway gateway, NodeTroubles troubles) {
         this.providerReplicas = new ProviderReplicas(gateway.forPolling());
+        this.isBalanced = gateway::isBalanced;
         this.troubles = troubles;
         this.tls = settings.tls();
         this.seeds = settings.known().stream()
@@ -92,7 +98,14 @@ final class RemoteAssembler {
                 .filter(master -> !unwatched.all().contains(master))
                 .map(known::reachable)
                 .filter(master -> !removed.isAt(master));
-        return Stream.concat(servers(sentinels).stream(), masters).distinct().toList();
+        known.entries().stream()
+                .filter(route -> isBalanced.test(route.reachable()))
+                .forEach(route -> behindBalancer.add(route.announced().withoutBus()));
+        behindBalancer.removeIf(this::hasLeft);
+        return Stream.of(servers(sentinels).stream(), masters, behindBalancer.stream())
+                .flatMap(some -> some)
+                .distinct()
+                .toList();
     }
 
     /** Returns the servers that should answer: the seeds that are not Sentinels, unlisted replicas, and the servers that the Sentinels report. */
