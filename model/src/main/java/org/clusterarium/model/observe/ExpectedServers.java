@@ -129,9 +129,11 @@ public final class ExpectedServers {
                 : known.server().isSame(shown);
     }
 
-    /** Whether connections to this address have ever proven an identity. */
-    public synchronized boolean isProven(NodeAddress address) {
-        return expected.containsKey(address.hostAndPort());
+    /** Those of these addresses at which no server has proven its identity. A proxy cannot. */
+    public synchronized List<NodeAddress> unproven(List<NodeAddress> addresses) {
+        return addresses.stream()
+                .filter(address -> !expected.containsKey(address.hostAndPort()))
+                .toList();
     }
 
     /** Whether connections to this address have reached different servers in turn. */

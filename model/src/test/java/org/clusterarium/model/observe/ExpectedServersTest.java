@@ -168,7 +168,7 @@ class ExpectedServersTest {
         servers.hold();
         NodeReply unknown = new NodeReply.Error("ERR unknown command");
         assertAccepted(SEED, ServerIdentity.of(List.of(unknown, unknown, unknown)));
-        assertThat(servers.isProven(SEED)).isFalse();
+        assertThat(servers.unproven(List.of(SEED))).containsExactly(SEED);
 
         NodeReply busy = new NodeReply.Error("BUSY Redis is busy running a script");
         ServerIdentity shown = connect(LOOPBACK, () -> ServerIdentity.of(List.of(busy, busy, busy)));

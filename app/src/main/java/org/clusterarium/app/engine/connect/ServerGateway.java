@@ -32,6 +32,7 @@ import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.deployment.SecretLabels;
 import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.deployment.Verdict;
+import org.clusterarium.model.observe.ExpectedServers;
 import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -108,16 +109,9 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return options.servers().hold();
     }
 
-    /** Whether a reachable address has turned out to be a load balancer. */
-    public boolean isBalanced(NodeAddress address) {
-        return options.servers().isBalanced(address);
-    }
-
-    /** Those of these reachable addresses at which no server has proven its identity. A proxy cannot. */
-    public List<NodeAddress> unproven(List<NodeAddress> servers) {
-        return servers.stream()
-                .filter(server -> !options.servers().isProven(server))
-                .toList();
+    /** Which server each reachable address has led to. */
+    public ExpectedServers servers() {
+        return options.servers();
     }
 
     /** Sets the reply timeout of operations and of the command line. It is short during discovery, so that a hanging server is reported soon. */

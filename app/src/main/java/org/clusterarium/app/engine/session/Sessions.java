@@ -226,6 +226,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
 
     private void warnOfUnprovenServers(ServerGateway gateway, List<NodeObservation> answers) {
         String unproven = gateway
+                .servers()
                 .unproven(answers.stream().map(NodeObservation::address).toList())
                 .stream()
                 .map(NodeAddress::hostAndPort)

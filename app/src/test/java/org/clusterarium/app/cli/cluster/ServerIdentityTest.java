@@ -93,22 +93,22 @@ class ServerIdentityTest {
                     .isEmpty();
 
             try (RemoteSession session = watch(settings)) {
-                for (RedisProcess node : cluster.servers()) {
-                    String id = node.ask("CLUSTER", "MYID");
-                    Await.until(
-                            "the session knows " + id, () -> session.latest().answers(new NodeId(id)));
-                    for (int i = 0; i < 4; i++) {
-                        session.gateway().reconnect(node.address());
-                        assertThat(session.gateway()
-                                        .ask(node.address(), NodeCommand.of("CLUSTER", "MYID"))
-                                        .text())
-                                .contains(id);
-                    }
-                }
+                List<NodeId> ids = cluster.servers().stream()
+                        .map(node -> new NodeId(node.ask("CLUSTER", "MYID")))
+                        .toList();
+                Await.until("all nodes answer", () -> ids.stream().allMatch(session.latest()::answers));
+
+                balancer.cut();
+
                 Await.until(
                         "no node depends on the balancer",
-                        () -> session.routes().entries().isEmpty());
-                assertThat(session.latest().nodes()).hasSize(3);
+                        () -> session.routes().entries().isEmpty()
+                                && ids.stream().allMatch(session.latest()::answers));
+                assertThat(cluster.addresses().stream()
+                                .map(node -> new NodeId(session.gateway()
+                                        .ask(node, NodeCommand.of("CLUSTER", "MYID"))
+                                        .exact())))
+                        .isEqualTo(ids);
             }
         }
     }

@@ -149,7 +149,8 @@ public final class ConnectionTester {
                 ways,
                 denied,
                 isClusterUncreated,
-                gateway.unproven(answers.stream().map(NodeObservation::address).toList()));
+                gateway.servers()
+                        .unproven(answers.stream().map(NodeObservation::address).toList()));
     }
 
     private List<NodeAddress> reachable(SentinelReports sentinelReports) {

@@ -63,7 +63,7 @@ final class RemoteAssembler {
      */
     RemoteAssembler(ConnectionSettings settings, ServerGateway gateway, NodeTroubles troubles) {
         this.providerReplicas = new ProviderReplicas(gateway.forPolling());
-        this.isBalanced = gateway::isBalanced;
+        this.isBalanced = gateway.servers()::isBalanced;
         this.troubles = troubles;
         this.tls = settings.tls();
         this.seeds = settings.known().stream()
