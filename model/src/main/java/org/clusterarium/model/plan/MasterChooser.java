@@ -23,7 +23,7 @@ final class MasterChooser {
         Comparator<ClusterNode> afterSplit = replica.isMaster()
                         && !picture.topology().has(Capability.SHARDS)
                 ? Comparator.comparing(ClusterNode::id, RivalMasters.keptFirst(picture.topology(), picture::factsOf))
-                : (one, other) -> 0;
+                : (_, _) -> 0;
         return picture.usableMasters().stream()
                 .filter(master -> picture.topology().isServing(master)
                         && !master.id().equals(replica.id())
