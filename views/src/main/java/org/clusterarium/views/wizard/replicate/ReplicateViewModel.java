@@ -47,7 +47,7 @@ public final class ReplicateViewModel extends WizardRequest {
         Optional<NodeId> followed = node.chosen().flatMap(NodeOption::masterId);
         Optional<NodeId> itself = node.chosen().map(NodeOption::id);
         Comparator<NodeOption> order = surveyed.picture().topology().has(Capability.SHARDS)
-                ? (one, other) -> 0
+                ? (_, _) -> 0
                 : Comparator.comparing(
                         NodeOption::id,
                         RivalMasters.keptFirst(surveyed.picture().topology(), surveyed.picture()::factsOf));
