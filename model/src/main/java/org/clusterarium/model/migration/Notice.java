@@ -84,6 +84,7 @@ public record Notice(Kind kind, List<Object> facts) {
         TARGET_CHANGED(Level.WAIT),
 
         TARGET_NOT_EMPTY(Level.RISK),
+        TARGET_WRITTEN(Level.RISK),
         OLD_SIDE_WRITTEN(Level.RISK),
         OLD_SIDE_OPEN(Level.RISK),
         LOW_MEMORY(Level.RISK),
@@ -141,7 +142,7 @@ public record Notice(Kind kind, List<Object> facts) {
         public Kind acceptedAs() {
             return switch (this) {
                 case EVICTED -> LOW_MEMORY;
-                case OLD_SIDE_WRITTEN, OLD_SIDE_OPEN -> TARGET_NOT_EMPTY;
+                case TARGET_WRITTEN, OLD_SIDE_WRITTEN, OLD_SIDE_OPEN -> TARGET_NOT_EMPTY;
                 case SELECTORS, SCRIPTS_NOT_STOPPED -> WRITES_NOT_STOPPED;
                 case REPLICA_UNCHECKED -> REPLICA_LACKS_KEYS;
                 default -> this;

@@ -41,7 +41,7 @@ final class Comparison implements AutoCloseable {
     private static final long WAIT_MILLIS = 5;
     private static final long IDLE_MILLIS = 25;
     private static final long BETWEEN_SCANS_MILLIS = 1_000;
-    /** A key that expires within this time may already be gone on one side only. */
+    /** A key or hash field that expires within this time may already be gone on one side only. */
     private static final long EXPIRING_MILLIS = 2_000;
 
     private final Direction run;
@@ -142,12 +142,13 @@ final class Comparison implements AutoCloseable {
         }
     }
 
-    /** Refuses to undo what a client may have written to the old side. A server takes writes again after a restart. A scan finds all changes as differences. */
+    /** Refuses to undo what a client may have written to the target. That is open before the first switch, and after a restart. A scan finds all changes as differences. */
     private void requireNoOwnWrite(Key key, Difference.Kind kind) {
-        if (run.values.isWayBack()
-                && !run.streams.isScanning()
-                && (kind == Difference.Kind.EXTRA || kind == Difference.Kind.VALUE)) {
-            run.values.require(Kind.OLD_SIDE_WRITTEN, run.to.name(), key.id().name());
+        if (!run.streams.isScanning() && (kind == Difference.Kind.EXTRA || kind == Difference.Kind.VALUE)) {
+            run.values.require(
+                    run.values.isWayBack() ? Kind.OLD_SIDE_WRITTEN : Kind.TARGET_WRITTEN,
+                    run.to.name(),
+                    key.id().name());
         }
     }
 
@@ -407,14 +408,20 @@ final class Comparison implements AutoCloseable {
                     requireNoLoss(run.from.lastLayout(), run.to.lastLayout());
                     isSourceLossChecked = true;
                 }
-                boolean isExpiring = Stream.of(one, other)
-                        .anyMatch(
-                                value -> value != null && value.expireAtMillis() >= 0 && value.expireAtMillis() < soon);
+                boolean isExpiring =
+                        Stream.of(one, other).anyMatch(value -> value != null && expiresBefore(value, soon));
                 boolean isProven = one != null && other != null && canCompare(one, other) && !isExpiring;
                 suspects.add(new Suspect(key, kind.filter(any -> isProven && !run.streams.isScanning()), isNew));
                 changes++;
             }
         }
+    }
+
+    private static boolean expiresBefore(KeyValue value, long millis) {
+        return value.expireAtMillis() >= 0 && value.expireAtMillis() < millis
+                || value.payload()
+                        .filter(dumped -> PortableValue.hasFieldExpiringBefore(dumped, millis))
+                        .isPresent();
     }
 
     /** Whether the values can be compared. In formats that this program cannot parse, equal values can have different bytes; they are copied again, but not counted. */

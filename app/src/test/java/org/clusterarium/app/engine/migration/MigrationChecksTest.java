@@ -83,7 +83,7 @@ class MigrationChecksTest {
     @ParameterizedTest
     @ValueSource(strings = {"FLUSHALL", "SET key:7 other", "FLUSHALL; CONFIG RESETSTAT"})
     void aTargetThatChangesAfterTheComparisonIsComparedAgain(String change) {
-        try (Running running = new Running(migrations, old, young)) {
+        try (Running running = new Running(migrations, old, young, Kind.TARGET_NOT_EMPTY)) {
             running.awaitFollowing();
             young.run(change);
             running.switchOver();
@@ -105,7 +105,7 @@ class MigrationChecksTest {
     void theShortcutForStringsMissesNoDifference(String change) {
         old.run("SETRANGE long 2000 a");
         old.ask("SET", "empty", "");
-        try (Running running = new Running(migrations, old, young)) {
+        try (Running running = new Running(migrations, old, young, Kind.TARGET_NOT_EMPTY)) {
             running.awaitFollowing();
             assertThat(running.status().comparison().keys()).isEqualTo(302);
             young.run(change);
@@ -159,7 +159,7 @@ class MigrationChecksTest {
             assertThat(running.failure()).isEqualTo(Kind.SOURCE_EMPTY);
         }
         assertThat(young.content()).hasSize(700);
-        try (Running running = new Running(migrations, old, young, Kind.SOURCE_EMPTY)) {
+        try (Running running = new Running(migrations, old, young, Kind.SOURCE_EMPTY, Kind.TARGET_NOT_EMPTY)) {
             running.awaitFollowing();
             assertThat(young.content()).isEqualTo(old.content());
         }

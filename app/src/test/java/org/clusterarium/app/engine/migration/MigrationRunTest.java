@@ -148,7 +148,7 @@ class MigrationRunTest {
         try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
                 MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
             source.run(ALL_TYPES);
-            try (Running running = new Running(folder, source, target)) {
+            try (Running running = new Running(folder, source, target, Kind.TARGET_NOT_EMPTY)) {
                 running.awaitFollowing();
                 target.run("DEL text; SET stray 1; RPUSH list more; PERSIST soon; XACK stream g 1-1");
                 running.migration().compare();

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a switch checks before it pauses writes, and how it leaves the old side. */
 @Tag("slow")
@@ -43,6 +46,71 @@ class SwitchGuardsTest {
         server.kill();
         server.startAgain();
         server.awaitLoaded();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"copied", "extra"})
+    void aWriteOfAClientToTheTargetIsNotUndoneUnasked(String key) throws Exception {
+        try (MigrationServers old = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers young = MigrationServers.single(TestServer.REDIS_7)) {
+            old.run("SET copied 1");
+            try (Running running = new Running(folder.resolve("state/migrations"), old, young)) {
+                running.awaitFollowing();
+                young.run("SET " + key + " early");
+                var unused = running.migration().switchOver("", Set.of());
+                assertThat(running.failure()).isEqualTo(Kind.TARGET_WRITTEN);
+            }
+
+            assertThat(migrate(old, young, "--resume --switch"))
+                    .as(commands.said())
+                    .isOne();
+            assertThat(commands.err()).contains("the key " + key, "--replace-target");
+            assertThat(MigrationServers.words(young.ask("GET", key))).isEqualTo("early");
+            old.run("SET open 1");
+
+            assertThat(migrate(old, young, "--resume --switch --replace-target"))
+                    .as(commands.said())
+                    .isZero();
+            assertThat(young.content()).isEqualTo(old.content());
+        }
+    }
+
+    @Test
+    void aFieldThatHasExpiredOnlyInTheTargetIsNoWriteOfAClient() throws Exception {
+        try (MigrationServers old = MigrationServers.single(TestServer.REDIS_8, "--enable-debug-command", "yes");
+                MigrationServers young = MigrationServers.single(TestServer.REDIS_8);
+                Running running = new Running(folder.resolve("migrations"), old, young)) {
+            running.awaitFollowing();
+            old.run(
+                    "DEBUG SET-ACTIVE-EXPIRE 0; HSET cart kept 1 gone 1; HPEXPIRE cart 1000 FIELDS 1 gone; SET after 1");
+            running.await(
+                    "the field has expired",
+                    () -> young.ask("GET", "after").text().isPresent()
+                            && young.ask("HLEN", "cart").equals(new NodeReply.Int(1)));
+
+            running.migration().compare();
+
+            running.awaitFollowing();
+            assertThat(running.status().comparison().differences()).isZero();
+        }
+    }
+
+    @Test
+    void aLaggingReplicaOfTheTargetStopsTheSwitchBeforeThePause() throws Exception {
+        try (MigrationServers old = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers young = MigrationServers.pair(TestServer.REDIS_7)) {
+            NodeAddress replica = young.all().getLast();
+            // a paused replica answers, but applies nothing of its master
+            young.server(replica).ask("CLIENT", "PAUSE", "600000", "WRITE");
+            old.run("SET key 1");
+
+            assertThat(migrate(old, young, "--switch")).as(commands.said()).isOne();
+
+            assertThat(commands.err())
+                    .contains(replica.hostAndPort(), "has not caught up", "--allow-incomplete-replicas");
+            assertThat(old.ask("INFO", "commandstats").text().orElseThrow()).doesNotContain("client|pause");
+            old.run("SET open 1");
+        }
     }
 
     @Test

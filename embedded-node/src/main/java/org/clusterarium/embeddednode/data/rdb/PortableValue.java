@@ -62,6 +62,13 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
         return new PortableValue(DumpPayload.withOldestVersion(DumpPayload.of(value, false)), expiries);
     }
 
+    /** Whether the value is a hash with a field that expires before this Unix time. */
+    public static boolean hasFieldExpiringBefore(byte[] dumped, long millis) {
+        return DumpPayload.isKnown(dumped)
+                && RdbFormat.keyType(dumped[0] & 0xff) == KeyType.HASH
+                && of(dumped, version -> false).expiries().stream().anyMatch(expiry -> expiry.atMillis() < millis);
+    }
+
     /** Whether the value has a module type, which only a server with the same module can restore. */
     public static boolean isModuleValue(byte[] dumped) {
         return RdbFormat.keyType(dumped[0] & 0xff) == KeyType.MODULE;
