@@ -477,6 +477,9 @@ class LabNodesWindowTest {
             assertThat(end.checks())
                     .extracting(Reason::what)
                     .contains(isSimulated ? PlanObstacle.CHECKED_SIMULATED : PlanObstacle.CHECKED_SAVED_FIRST);
+            if (!isSimulated) {
+                window.awaitText("running-operation", "saved first, in the folder");
+            }
         }
     }
 

@@ -126,6 +126,20 @@ final class RunningView extends VBox {
             getChildren().addAll(notes, StripContext.filler());
         } else if (!isBrief && !(folded.get() && hasEndedWell())) {
             getChildren().addAll(bar, figures, notes, folded.get() ? StripContext.filler() : scroll, pace);
+        } else if (!isBrief) {
+            // the only copy of the replaced data is there
+            model.shown().get().stream()
+                    .flatMap(known -> known.progress().state().confirmed().stream())
+                    .filter(check -> check.what() == PlanObstacle.CHECKED_SAVED_FIRST)
+                    .forEach(saved -> getChildren()
+                            .add(note(
+                                    Tone.INFO,
+                                    "mdi2c-content-save",
+                                    "",
+                                    context.words()
+                                            .get(
+                                                    "running.checked",
+                                                    context.words().reason(saved)))));
         }
         getChildren().add(buttons);
     }
