@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
+import org.clusterarium.app.support.LyingProxy;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
@@ -165,6 +166,51 @@ class UnknownFactsTest {
                             source.address().hostAndPort(),
                             "--yes"),
                     "does not report its details");
+        }
+    }
+
+    @Test
+    void aBackupThatCannotBeRestoredFails() throws Exception {
+        try (TestDeployment cluster = TestDeployment.cluster(1, 0, "--rdbchecksum", "no");
+                LyingProxy proxy = new LyingProxy("NOTHING")) {
+            cluster.send(0, "SET", "key", "1");
+            // as from a later release: a higher version, and an unknown type in front of the key
+            String map = proxy.before(
+                    cluster.addresses().getFirst(),
+                    reply -> reply.replace("REDIS0010", "REDIS0099").replace("\0\3key", "\177\3key"));
+
+            assertThat(commands.execute(
+                            "cluster", "backup", map.substring(map.lastIndexOf('=') + 1), saved.toString(), map))
+                    .as(commands.said())
+                    .isOne();
+
+            assertThat(commands.said()).contains("Done, but a check has failed").doesNotContain("[OK]");
+        }
+    }
+
+    @Test
+    void aSentinelThatHidesItsReplicasIsNotReset() {
+        try (TestDeployment servers =
+                TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 3)) {
+            String seed = servers.sentinels().getFirst().address().hostAndPort();
+            String plan = saved.toString();
+            assertThat(commands.execute(
+                            "sentinel", "reset", seed, TestDeployment.MASTER_NAME, "--dry-run", "--save", plan))
+                    .as(commands.said())
+                    .isZero();
+            servers.sentinels().getLast().ask("ACL", "SETUSER", "default", "-sentinel|slaves");
+
+            refused(
+                    commands.execute("cluster", "apply", plan, seed, "--yes"),
+                    "does not list its replicas",
+                    "--forget-servers");
+
+            servers.sentinels().forEach(sentinel -> sentinel.ask("ACL", "SETUSER", "default", "-sentinel|slaves"));
+            assertThat(commands.execute("sentinel", "reset", seed, TestDeployment.MASTER_NAME, "--yes"))
+                    .as(commands.said())
+                    .isOne();
+            assertThat(servers.sentinels())
+                    .noneMatch(sentinel -> sentinel.ask("INFO", "commandstats").contains("sentinel|reset"));
         }
     }
 
