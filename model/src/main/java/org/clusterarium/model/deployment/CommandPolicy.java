@@ -136,7 +136,7 @@ public final class CommandPolicy {
      * They also copy keys, compare the values of two keys with the same name, and delete one of the two.
      */
     private static final Map<String, Set<String>> STEPS = Map.ofEntries(
-            Map.entry("MSET", ANY),
+            Map.entry("MSETNX", ANY),
             Map.entry("CLUSTER", Set.of("RESET")),
             Map.entry("FUNCTION", Set.of("LOAD")),
             Map.entry("CLIENT", Set.of("KILL", "PAUSE", "UNPAUSE")),

@@ -454,6 +454,10 @@ public enum PlanObstacle implements ReasonCode {
     NO_SUCH_DATABASE("the last database of {0} has the number {1}, so there is no database {2}"),
     ONE_IS(" (one is {0})"),
     BACKUP_UNWRITABLE("the backup could not be made: {0}"),
+    RESTORE_OTHER_CODE(
+            "node {0} has the function library {1} with other code than the backup. Save that code, and remove it with FUNCTION DELETE on each master"),
+    RESTORE_KEPT(
+            "keys that existed already ({0}) keep their value, such as {1}. They differ from the backup, or could not be compared. Clients may have written them"),
     RESTORE_LACKS_KEYS(
             "only {1} of the {2} keys of {0} are in the cluster. Another client may have deleted some, or a server evicts keys"),
     KEY_EXISTS(

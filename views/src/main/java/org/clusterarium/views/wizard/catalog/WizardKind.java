@@ -32,7 +32,7 @@ public enum WizardKind {
     REPLICATE(2, Set.of(), "cluster|replicate"),
     IMPORT(1, Set.of(Capability.SLOTS)),
     BACKUP(1, Set.of(), "sync"),
-    RESTORE(1, Set.of(Capability.SLOTS), "mset", "restore-asking");
+    RESTORE(1, Set.of(Capability.SLOTS), "msetnx", "restore-asking");
 
     /** What a wizard changes. */
     public enum Group {

@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.DataSource;
 import org.clusterarium.app.engine.keys.ShardFile;
 import org.clusterarium.app.engine.keys.WorkerPool;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Brings the keys of a backup to the masters that own their slots. A master that fails over or is started again may have lost keys that it had confirmed,
- * so all keys of its slots are sent again, until no master has changed.
+ * so all keys of its slots are sent again, until no master has changed. It replaces no key: one that exists is its own earlier copy, or a newer write of a client.
  */
 public final class DataRestore {
     private static final long PAUSE_MILLIS = 200;
@@ -54,7 +56,11 @@ public final class DataRestore {
     /** The server process that has received the keys of each slot; null until then. */
     private final TargetCluster.@Nullable Owner[] holders = new TargetCluster.Owner[HashSlot.COUNT];
 
+    private final Map<TargetCluster.Owner, MasterPipeline.Kept> kept = new HashMap<>();
     private boolean hasAbsoluteRestore;
+    /** Whether a master has had one of the keys. One such key makes MSETNX leave out all the others. */
+    private boolean expectsKeys;
+
     private volatile boolean isStopping;
     /** Whether the pipelines to all masters have failed, so that reading on is useless. */
     private volatile boolean allPipelinesFailed;
@@ -79,6 +85,15 @@ public final class DataRestore {
     /** Why the restore is waiting; empty while keys are being sent. */
     public Optional<Reason> awaited() {
         return awaited;
+    }
+
+    /** The doubt about keys that existed with another value; empty if there were none. Call it after {@link #run}. */
+    public Optional<Verification> keptKeys() {
+        return Arrays.stream(holders)
+                .distinct()
+                .flatMap(holder -> Stream.ofNullable(kept.get(holder)))
+                .reduce(MasterPipeline.Kept::plus)
+                .map(all -> Verification.unverified(PlanObstacle.RESTORE_KEPT, all.keys(), all.example()));
     }
 
     /** Asks for an end as soon as possible. */
@@ -158,6 +173,11 @@ public final class DataRestore {
                 .sum();
     }
 
+    /** The function libraries that a step would load. */
+    public static Set<String> functions(PlanStep.RestoreData step) throws IOException {
+        return functions(new BackupFiles(Path.of(step.folder())).shards());
+    }
+
     /** The function libraries of the backup, without duplicates: every shard's file has all of them. */
     private static Set<String> functions(List<BackupFiles.Shard> shards) throws IOException {
         Set<String> libraries = new LinkedHashSet<>();
@@ -233,7 +253,12 @@ public final class DataRestore {
                             && Objects.requireNonNull(pipelines.get(owners[slot]))
                                     .isHealthy())
                     .forEach(slot -> holders[slot] = owners[slot]);
+            pipelines.forEach((owner, pipeline) -> pipeline.kept()
+                    .filter(any -> pipeline.isHealthy())
+                    .ifPresent(keys -> kept.merge(owner, keys, MasterPipeline.Kept::plus)));
+            expectsKeys |= pipelines.values().stream().anyMatch(MasterPipeline::hasMetKeys);
             return pipelines.values().stream()
+                    .filter(pipeline -> !pipeline.hasMetKeys())
                     .flatMap(pipeline -> pipeline.failure().stream())
                     .findFirst();
         } finally {
@@ -253,6 +278,7 @@ public final class DataRestore {
                         wanted,
                         step.withoutModules(),
                         hasAbsoluteRestore,
+                        expectsKeys,
                         bySlot,
                         () -> isStopping || allPipelinesFailed);
                 reads.add(workers.submit(upload::run));

@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.operation.backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -11,11 +12,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
+import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.text.KeyName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +29,7 @@ final class MasterPipeline {
     /** Queue capacity in batches, so that the server never waits for us. */
     private static final int QUEUE_CAPACITY = 4;
 
-    private static final Batch END = new Batch(new CommandBuffer(), 0, 0, 0);
+    private static final Batch END = new Batch(new CommandBuffer(), 0, List.of(), 0, 0);
 
     /** Approximate size of a batch. */
     static final int BATCH_BYTES = 128 << 10;
@@ -53,14 +56,34 @@ final class MasterPipeline {
     private int database;
     private volatile long busySinceNanos = IDLE;
     private volatile @Nullable Reason failure;
+    private volatile boolean hasMetKeys;
+    private volatile Optional<Kept> kept = Optional.empty();
 
     /**
      * A batch of commands that are sent together.
      *
-     * @param replies number of replies expected
+     * @param replies number of replies expected before those to the copies
      * @param keys number of keys that the commands write
      */
-    record Batch(CommandBuffer commands, int replies, long keys, int database) {}
+    record Batch(CommandBuffer commands, int replies, List<Copy> copies, long keys, int database) {}
+
+    /** A key that may exist already. It is sent by RESTORE, and then read by DUMP if its payload is given. */
+    static final class Copy {
+        private final byte[] key;
+        private final byte @Nullable [] payload;
+
+        Copy(byte[] key, byte @Nullable [] payload) {
+            this.key = key;
+            this.payload = payload;
+        }
+    }
+
+    /** Keys that existed already, and are not proven to have the value of the backup. */
+    record Kept(long keys, String example) {
+        Kept plus(Kept more) {
+            return new Kept(keys + more.keys, example);
+        }
+    }
 
     /** @param sentKeys counter that is increased by the keys that the server confirms */
     MasterPipeline(KeyWriter writer, AtomicLong sentKeys) {
@@ -96,6 +119,15 @@ final class MasterPipeline {
     /** What went wrong; empty while nothing did. */
     Optional<Reason> failure() {
         return Optional.ofNullable(failure);
+    }
+
+    /** Whether it has failed only because a key existed that was not sent as a {@link Copy}. */
+    boolean hasMetKeys() {
+        return hasMetKeys;
+    }
+
+    Optional<Kept> kept() {
+        return kept;
     }
 
     boolean isHealthy() {
@@ -186,17 +218,42 @@ final class MasterPipeline {
             // reuse only buffers of the usual size: one that has grown for a large value would keep its memory
             freeBuffers.offer(batch.commands());
         }
-        return new Batch(batch.commands(), replies, batch.keys(), database);
+        return new Batch(batch.commands(), replies, batch.copies(), batch.keys(), database);
     }
 
     private void readReplies(Batch batch) throws IOException {
         for (int i = 0; i < batch.replies(); i++) {
             NodeReply reply = writer.reply();
-            if (!reply.isOk()) {
+            hasMetKeys = isExisting(reply);
+            if (hasMetKeys || !reply.isOk()) {
                 fail(Reason.fromReply(reply));
                 return;
             }
         }
+        for (Copy copy : batch.copies()) {
+            NodeReply reply = writer.reply();
+            if (!reply.isOk() && !isExisting(reply)) {
+                fail(Reason.fromReply(reply));
+                return;
+            }
+            byte[] payload = copy.payload;
+            NodeReply dump = payload == null ? reply : writer.reply();
+            // a key without a dump has expired since, or a client has deleted it
+            if (isExisting(reply)
+                    && !(dump instanceof NodeReply.Nil)
+                    && !(payload != null
+                            && dump instanceof NodeReply.Text there
+                            && SameValue.in(payload, there.bytes()))) {
+                Kept one = new Kept(1, KeyName.of(copy.key));
+                kept = Optional.of(kept.map(earlier -> earlier.plus(one)).orElse(one));
+            }
+        }
         sentKeys.addAndGet(batch.keys());
+    }
+
+    /** Whether RESTORE or MSETNX has written nothing, because a key exists. */
+    private static boolean isExisting(NodeReply reply) {
+        return reply.equals(new NodeReply.Int(0))
+                || reply instanceof NodeReply.Error error && error.code().equals("BUSYKEY");
     }
 }

@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.operation.backup;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -17,15 +18,15 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Reads one file of a backup, and hands its keys to the pipelines of the masters that own their slots. Strings go by MSET, everything else as it is in the file by
- * RESTORE, which spares this program the decoding.
+ * Reads one file of a backup, and hands its keys to the pipelines of the masters that own their slots. Strings go by MSETNX, everything else as it is in the file by
+ * RESTORE, which spares this program the decoding. Neither replaces a key.
  */
 final class ShardUpload implements SlotGroups.CommandSink {
-    /** Maximum length of a string that is sent by MSET. Longer ones gain nothing from it. */
+    /** Maximum length of a string that is sent by MSETNX. Longer ones gain nothing from it. */
     private static final int MAX_TEXT = 4 << 10;
 
     private static final byte[] RESTORE = bytes(KeyWriter.RESTORE.name());
-    private static final byte[] REPLACE = bytes("REPLACE");
+    private static final byte[] DUMP = bytes("DUMP");
     private static final byte[] ABSOLUTE = bytes("ABSTTL");
     private static final byte[] NO_TTL = bytes("0");
 
@@ -33,6 +34,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
     private final BitSet wanted;
     private final boolean withoutModules;
     private final boolean hasAbsoluteRestore;
+    private final boolean expectsKeys;
     private final List<MasterPipeline> pipelines;
     private final BooleanSupplier isStopping;
     private final SlotGroups texts = new SlotGroups();
@@ -46,6 +48,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
 
     /** What is collected for one master. */
     private static final class Part {
+        private final List<MasterPipeline.Copy> copies = new ArrayList<>();
         private CommandBuffer commands;
         private int replies;
         private long keys;
@@ -58,6 +61,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
     /**
      * @param wanted slots whose keys are sent
      * @param hasAbsoluteRestore false if a master takes only the time that a key has left
+     * @param expectsKeys whether keys may exist already. Each key then goes alone, and is read back
      * @param pipelines by slot
      */
     ShardUpload(
@@ -65,12 +69,14 @@ final class ShardUpload implements SlotGroups.CommandSink {
             BitSet wanted,
             boolean withoutModules,
             boolean hasAbsoluteRestore,
+            boolean expectsKeys,
             List<MasterPipeline> pipelines,
             BooleanSupplier isStopping) {
         this.shard = shard;
         this.wanted = shard.slots().and(SlotSet.ofBits(wanted)).toBits();
         this.withoutModules = withoutModules;
         this.hasAbsoluteRestore = hasAbsoluteRestore;
+        this.expectsKeys = expectsKeys;
         this.pipelines = pipelines;
         this.isStopping = isStopping;
     }
@@ -119,7 +125,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
         }
         counts[slot]++;
         expires |= file.expires();
-        byte[] text = file.expires() ? null : file.text(MAX_TEXT);
+        byte[] text = file.expires() || expectsKeys ? null : file.text(MAX_TEXT);
         if (text == null) {
             restore(file, slot);
         } else {
@@ -144,18 +150,31 @@ final class ShardUpload implements SlotGroups.CommandSink {
             long expiry = isAbsolute
                     ? file.expireAtMillis()
                     : Math.max(1, file.expireAtMillis() - System.currentTimeMillis());
-            to.begin(isAbsolute ? 6 : 5);
+            to.begin(isAbsolute ? 5 : 4);
             to.word(RESTORE);
             to.word(file.key());
             to.word(file.expires() ? bytes(Long.toString(expiry)) : NO_TTL);
-            CommandBuffer end = file.payload(to, full -> {
-                pipeline.put(new MasterPipeline.Batch(full, 0, 0, database));
-                return pipeline.buffer();
-            });
-            part(pipeline).commands = end;
-            end.word(REPLACE);
+            // a long value is never in memory as a whole, so it cannot be compared
+            byte[] payload = expectsKeys && !isLong ? file.payload() : null;
+            Part part = part(pipeline);
+            if (payload == null) {
+                part.commands = file.payload(to, full -> {
+                    pipeline.put(new MasterPipeline.Batch(full, 0, List.of(), 0, database));
+                    return pipeline.buffer();
+                });
+            } else {
+                to.word(payload);
+            }
             if (isAbsolute) {
-                end.word(ABSOLUTE);
+                part.commands.word(ABSOLUTE);
+            }
+            if (payload != null) {
+                to.begin(2);
+                to.word(DUMP);
+                to.word(file.key());
+            }
+            if (expectsKeys) {
+                part.copies.add(new MasterPipeline.Copy(file.key(), payload));
             }
             added(slot, 1);
             if (isLong) {
@@ -181,7 +200,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
     public void added(int slot, int keys) throws IOException {
         MasterPipeline pipeline = pipelines.get(slot);
         Part part = part(pipeline);
-        part.replies++;
+        part.replies += expectsKeys ? 0 : 1;
         part.keys += keys;
         if (part.commands.length() > MasterPipeline.BATCH_BYTES) {
             flush(pipeline);
@@ -191,7 +210,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
     private void flush(MasterPipeline pipeline) throws IOException {
         Part part = parts.remove(pipeline);
         if (part != null && part.commands.length() > 0) {
-            pipeline.put(new MasterPipeline.Batch(part.commands, part.replies, part.keys, database));
+            pipeline.put(new MasterPipeline.Batch(part.commands, part.replies, part.copies, part.keys, database));
         }
     }
 

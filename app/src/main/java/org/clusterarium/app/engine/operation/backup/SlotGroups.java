@@ -7,7 +7,7 @@ import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.topology.HashSlot;
 
 /**
- * Collects strings so that those of a slot leave together in one MSET: a server needs less time for it than for a SET of each, and finds its own
+ * Collects strings so that those of a slot leave together in one MSETNX: a server needs less time for it than for a SET of each, and finds its own
  * records of the slot in its cache. Files of servers before 8.0 have their keys in no order.
  */
 final class SlotGroups {
@@ -17,10 +17,10 @@ final class SlotGroups {
     private static final int RESERVE = 1 << 20;
 
     private static final int MAX_STRINGS = 1 << 17;
-    /** Maximum keys per MSET, because other clients wait while it runs. */
+    /** Maximum keys per MSETNX, because other clients wait while it runs. */
     private static final int MAX_KEYS_PER_MSET = 200;
 
-    private static final byte[] SET = "MSET".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] SET = "MSETNX".getBytes(StandardCharsets.US_ASCII);
     private static final int NONE = -1;
 
     private final CommandBuffer words = new CommandBuffer(BYTES + RESERVE);
@@ -33,7 +33,7 @@ final class SlotGroups {
     private final int[] counts = new int[HashSlot.COUNT];
     private int strings;
 
-    /** Receives the MSET commands for the owners of the slots. */
+    /** Receives the MSETNX commands for the owners of the slots. */
     interface CommandSink {
         /** The buffer to which commands for the owner of a slot are added. */
         CommandBuffer to(int slot) throws IOException;

@@ -1,14 +1,17 @@
 package org.clusterarium.app.engine.operation.backup;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.BlockingGateway;
+import org.clusterarium.app.engine.operation.ServerFeatures;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.app.engine.operation.SlotKeys;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -37,6 +40,9 @@ import org.clusterarium.model.topology.SlotSet;
 public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
     private static final NodeCommand SERVER = NodeCommand.of("INFO", "server");
     private static final NodeCommand KEYSPACE = NodeCommand.of("INFO", "keyspace");
+    private static final NodeCommand LIBRARIES = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
+    private static final Pattern LIBRARY_NAME =
+            Pattern.compile("\\A#!.*?\\bname=[\"']?(\\w+)", Pattern.CASE_INSENSITIVE);
 
     /**
      * A master, identified by its process: after a restart it may have lost keys.
@@ -107,15 +113,43 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
         }
     }
 
+    /** @throws RefusedException if a master has one of these function libraries with other code */
+    public void requireNoOtherCode(Collection<String> libraries) {
+        libraries.forEach(code -> lacking(code, owners()));
+    }
+
+    /** The masters that do not list this library. Refuses if one has other code under its name. */
+    private List<Owner> lacking(String code, Owner[] owners) {
+        String name = LIBRARY_NAME
+                .matcher(code)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse("");
+        List<Owner> masters = Stream.of(owners).distinct().toList();
+        List<NodeReply> replies = ServerQuery.askEach(gateway, masters.stream().map(Owner::address), LIBRARIES);
+        List<Owner> lacking = new ArrayList<>();
+        for (int i = 0; i < replies.size(); i++) {
+            String present = ServerFeatures.libraries(replies.get(i)).get(name);
+            if (present == null) {
+                lacking.add(masters.get(i));
+            } else if (!present.equals(code)) {
+                throw new RefusedException(
+                        PlanObstacle.RESTORE_OTHER_CODE, masters.get(i).node(), name);
+            }
+        }
+        return lacking;
+    }
+
     /**
-     * Loads the function libraries on every master.
+     * Loads the function libraries on every master that lacks them. It replaces none.
      *
      * @throws RefusedException if a master rejects a library
      */
     void loadFunctions(Collection<String> libraries, Owner[] owners) {
-        List<Owner> masters = Stream.of(owners).distinct().toList();
         for (String code : libraries) {
-            NodeCommand load = NodeCommand.of("FUNCTION", "LOAD", "REPLACE", code);
+            List<Owner> masters = lacking(code, owners);
+            NodeCommand load = NodeCommand.of("FUNCTION", "LOAD", code);
             List<NodeReply> replies =
                     ServerQuery.askEach(gateway, masters.stream().map(Owner::address), load);
             for (int i = 0; i < replies.size(); i++) {

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation.preflight;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,8 +10,10 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.operation.backup.DataRestore;
 import org.clusterarium.app.engine.operation.backup.TargetCluster;
 import org.clusterarium.app.engine.operation.step.StepContext;
+import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Membership;
@@ -78,14 +81,10 @@ public final class Preflight {
         }
         StepContext context = StepContext.ask(servers, plan, now, options);
         requireAccess(context);
-        if (plan.kind() == PlanKind.RESTORE) {
-            new TargetCluster(
-                            servers.gateway(),
-                            now.nodes().stream()
-                                    .filter(ClusterNode::isUsable)
-                                    .map(ClusterNode::address)
-                                    .toList())
-                    .requireEmpty();
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.RestoreData restore) {
+                requireNothingReplaced(servers.gateway(), restore, now);
+            }
         }
         if (!options.accepted().contains(Harm.EVICT)) {
             requireRoom(context, now);
@@ -95,6 +94,21 @@ public final class Preflight {
             MoveRisks.requireNoStall(context);
         }
         return context;
+    }
+
+    private static void requireNothingReplaced(ClusterGateway gateway, PlanStep.RestoreData step, ClusterTopology now) {
+        TargetCluster cluster = new TargetCluster(
+                gateway,
+                now.nodes().stream()
+                        .filter(ClusterNode::isUsable)
+                        .map(ClusterNode::address)
+                        .toList());
+        cluster.requireEmpty();
+        try {
+            cluster.requireNoOtherCode(DataRestore.functions(step));
+        } catch (IOException | RdbFormatException e) {
+            throw new RefusedException(PlanObstacle.SAID, String.valueOf(e.getMessage()));
+        }
     }
 
     private static void requireRoom(StepContext context, ClusterTopology now) {

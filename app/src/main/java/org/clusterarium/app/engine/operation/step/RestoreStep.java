@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.operation.step;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.backup.DataRestore;
 import org.clusterarium.app.engine.operation.backup.TargetCluster;
 import org.clusterarium.model.operation.Verification;
@@ -23,7 +24,8 @@ record RestoreStep(StepContext context, PlanStep.RestoreData step) implements St
         rights.viewOfAll();
         context.now()
                 .owners()
-                .forEach(master -> rights.at(master.id(), "info", "mset", "restore-asking", "cluster|countkeysinslot"));
+                .forEach(master ->
+                        rights.at(master.id(), "info", "msetnx", "restore-asking", "cluster|countkeysinslot"));
         masters().forEach(master -> rights.atEach(context.replicasOf(master), "info"));
     }
 
@@ -38,8 +40,13 @@ record RestoreStep(StepContext context, PlanStep.RestoreData step) implements St
         io.progress().expectedKeys = step.keys();
         // the first check records the masters' state as a baseline
         io.inBackground(() -> context.targets.check(masters()));
-        boolean isComplete = io.await(sendKeys(io));
-        io.progress().verifications = io.inBackground(() -> context.targets.check(masters()));
+        TargetCluster cluster = new TargetCluster(context.gateway(), context.members());
+        DataRestore restore = new DataRestore(cluster, context.servers().data(), step, this::wakeRunner);
+        boolean isComplete = io.await(sendKeys(io, restore));
+        io.progress().verifications = Stream.concat(
+                        io.inBackground(() -> context.targets.check(masters())).stream(),
+                        restore.keptKeys().filter(any -> isComplete).stream())
+                .toList();
         Verification.firstFailure(io.progress().verifications).ifPresent(loss -> {
             throw new RefusedException(loss);
         });
@@ -49,12 +56,9 @@ record RestoreStep(StepContext context, PlanStep.RestoreData step) implements St
     }
 
     /** Returns when all keys are sent. The result is false if it was stopped before. */
-    private CompletableFuture<Boolean> sendKeys(StepIo io) {
-        Runnable wakeRunner = () -> context.inbox().execute(() -> {});
-        TargetCluster cluster = new TargetCluster(context.gateway(), context.members());
-        DataRestore restore = new DataRestore(cluster, context.servers().data(), step, wakeRunner);
+    private CompletableFuture<Boolean> sendKeys(StepIo io, DataRestore restore) {
         CompletableFuture<Boolean> sent = CompletableFuture.supplyAsync(() -> run(restore), Thread::startVirtualThread);
-        var unused = sent.whenComplete((isComplete, failure) -> wakeRunner.run());
+        var unused = sent.whenComplete((isComplete, failure) -> wakeRunner());
         io.drive(new StepIo.Machine() {
             @Override
             public boolean send() {
@@ -70,6 +74,10 @@ record RestoreStep(StepContext context, PlanStep.RestoreData step) implements St
             }
         });
         return sent;
+    }
+
+    private void wakeRunner() {
+        context.inbox().execute(() -> {});
     }
 
     private static boolean run(DataRestore restore) {

@@ -47,7 +47,7 @@ class RequiredRightsTest {
                     + NODES.get(1) + " 10.0.0.2:6379@16379 slave " + NODES.get(0) + " 0 0 1 connected\n");
 
     /** They have connections of their own, or the source of a MIGRATE sends them. */
-    private static final Set<String> SENT_OTHERWISE = Set.of("sync", "mset", "restore", "restore-asking", "select");
+    private static final Set<String> SENT_OTHERWISE = Set.of("sync", "msetnx", "restore", "restore-asking", "select");
 
     @ParameterizedTest
     @EnumSource(
