@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.util.Subscription;
+import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.storage.PlanStore;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -63,7 +64,12 @@ final class PlanFiles extends WindowFiles {
 
     private void save(Plan plan) {
         String name = plan.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        save(FileKind.PLAN, name, file -> PlanStore.save(plan, file));
+        // a plan that was read from a file keeps the servers that it was made for
+        Plan stored = plan.servers().isEmpty()
+                        && window.moment().deployment().get().orElse(null) instanceof RemoteSession remote
+                ? plan.withServers(remote.gateway()::sighting)
+                : plan;
+        save(FileKind.PLAN, name, file -> PlanStore.save(stored, file));
     }
 
     private void open(Path file) {

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.Sighting;
 
 /** The interface for sending commands to the servers of a deployment. Every command that the application sends goes through it. */
 public interface ClusterGateway extends AutoCloseable {
@@ -117,6 +119,16 @@ public interface ClusterGateway extends AutoCloseable {
 
     /** Reports what a node lists, so that the gateway knows which addresses may get the password, and which server to expect at each. */
     default void reportListing(NodeAddress node, Listing listing) {}
+
+    /** The server that this address has led to, for work that may go on in another process. Empty if its identity is not proven. */
+    default Optional<Sighting> sighting(NodeAddress node) {
+        return Optional.empty();
+    }
+
+    /** Whether the address still leads to that server, or to its successor by a restart or a failover. At an address that was not reached yet, that server is expected from now on. */
+    default boolean recall(Sighting stored) {
+        return true;
+    }
 
     /**
      * Marks addresses as guessed: the user did not name them and no server lists them. The gateway restricts sending its password there.

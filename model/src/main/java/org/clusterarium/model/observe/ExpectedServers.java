@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.clusterarium.model.deployment.AddressMap;
@@ -20,6 +21,7 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.Sighting;
 
 /**
  * Decides whether a new connection has reached the server that is expected at its address. Thread-safe.
@@ -141,6 +143,42 @@ public final class ExpectedServers {
         return balanced.contains(address.hostAndPort());
     }
 
+    /**
+     * Returns the server that is expected at an address, for storing. Empty if none has proven its identity.
+     *
+     * @param name the address under which to store it
+     */
+    public synchronized Optional<Sighting> sighting(NodeAddress address, NodeAddress name, long nowMillis) {
+        String key = address.hostAndPort();
+        return Optional.ofNullable(expected.get(key))
+                .map(known -> new Sighting(
+                        name.withoutBus(),
+                        known.server().runId(),
+                        known.server().nodeId(),
+                        List.copyOf(histories(key, known)),
+                        known.wasMaster(),
+                        known.server().port(),
+                        nowMillis - TimeUnit.NANOSECONDS.toMillis(nowNanos.getAsLong() - known.seenNanos())));
+    }
+
+    /** Returns whether the server at an address is the stored one, or its successor. If no server has been reached there yet, the stored one is expected from now on. */
+    public synchronized boolean recall(NodeAddress address, Sighting stored, long nowMillis) {
+        ServerIdentity server = new ServerIdentity(
+                stored.runId(),
+                stored.nodeId(),
+                Set.copyOf(stored.histories()),
+                stored.wasMaster(),
+                stored.port(),
+                Long.MAX_VALUE,
+                true);
+        Expected before = new Expected(
+                server,
+                nowNanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(nowMillis - stored.seenMillis()),
+                stored.wasMaster());
+        Expected now = expected.putIfAbsent(address.hostAndPort(), before);
+        return now == null || now.server().isSame(server) || succeeds(now.server(), before, server.lineage());
+    }
+
     /** Begins the search for a connection to the expected server. */
     public Search search(NodeAddress address) {
         return new Search(address);
@@ -197,7 +235,7 @@ public final class ExpectedServers {
                 if (before.isPresent() && holds > 0) {
                     throw new TroubleException(
                             TroubleKind.SERVER_CHANGED,
-                            shown.text() + " instead of "
+                            key + " now has " + shown.text() + " instead of "
                                     + before.get().server().text());
                 }
                 requireMember(address, shown);
@@ -211,21 +249,27 @@ public final class ExpectedServers {
     }
 
     private boolean isSuccessor(String address, Expected before, ServerIdentity shown) {
-        if (expected.values().stream()
-                .anyMatch(other -> !shown.nodeId().isEmpty() && other.server().isSame(shown))) {
-            // the commands for one cluster node must never reach another
-            return false;
-        }
+        // the commands for one cluster node must never reach another
+        boolean isOtherNode = !shown.nodeId().isEmpty()
+                && expected.values().stream().anyMatch(other -> other.server().isSame(shown));
+        return !isOtherNode && succeeds(shown, before, histories(address, before));
+    }
+
+    private boolean succeeds(ServerIdentity shown, Expected before, Set<String> histories) {
         boolean isRestart =
                 shown.port() == before.server().port() && shown.startedWithin(secondsSince(before.seenNanos()));
-        Report latest = reports.get(address);
-        boolean hasSameHistory =
-                !Collections.disjoint(shown.lineage(), before.server().lineage())
-                        || latest != null
-                                && !Collections.disjoint(
-                                        shown.lineage(), latest.listing().histories());
-        boolean isFailover = shown.nodeId().isEmpty() && hasSameHistory && (shown.isMaster() || !before.wasMaster());
+        boolean isFailover = shown.nodeId().isEmpty()
+                && !Collections.disjoint(shown.lineage(), histories)
+                && (shown.isMaster() || !before.wasMaster());
         return isRestart || isFailover;
+    }
+
+    /** The replication ids of a server change while its connections last, so those of its last poll count too. */
+    private Set<String> histories(String address, Expected known) {
+        Set<String> all = new TreeSet<>(known.server().lineage());
+        Optional.ofNullable(reports.get(address))
+                .ifPresent(latest -> all.addAll(latest.listing().histories()));
+        return all;
     }
 
     private void requireMember(NodeAddress address, ServerIdentity shown) throws TroubleException {
@@ -244,7 +288,9 @@ public final class ExpectedServers {
             for (Report report : counting) {
                 if (objects(report, address, shown)) {
                     throw new TroubleException(
-                            TroubleKind.NOT_A_MEMBER, "listed by " + report.by() + ", has " + shown.text());
+                            TroubleKind.NOT_A_MEMBER,
+                            "the server at " + key + " is not the member that " + report.by() + " lists there; it has "
+                                    + shown.text());
                 }
             }
         }

@@ -69,7 +69,8 @@ public final class Rollbacks {
                                 back.nodes(),
                                 back.steps(),
                                 back.balance(),
-                                back.unreached()))
+                                back.unreached(),
+                                back.servers()))
                 : SentinelPlanner.undoAdd(now, done);
     }
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.ProviderCheck;
@@ -20,6 +22,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.Sighting;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
@@ -30,6 +33,7 @@ import org.clusterarium.model.topology.SlotSet;
  * @param nodes every node of that cluster and every newcomer, in order of id
  * @param balance why slots move, if the plan balances load
  * @param unreached nodes that should change too, but have no step because they could not be asked
+ * @param servers what the addresses of servers outside a cluster led to, once the plan is stored; cluster nodes are known by their ids
  */
 public record Plan(
         PlanKind kind,
@@ -37,8 +41,10 @@ public record Plan(
         List<PlannedNode> nodes,
         List<PlanStep> steps,
         Optional<Balance> balance,
-        List<NodeId> unreached) {
+        List<NodeId> unreached,
+        List<Sighting> servers) {
     public Plan {
+        servers = List.copyOf(servers);
         nodes = nodes.stream()
                 .sorted(java.util.Comparator.comparing(PlannedNode::id))
                 .toList();
@@ -48,11 +54,11 @@ public record Plan(
 
     /** Creates a plan without a balance explanation or unreached nodes. */
     public Plan(PlanKind kind, DeploymentIdentity madeFor, List<PlannedNode> nodes, List<PlanStep> steps) {
-        this(kind, madeFor, nodes, steps, Optional.empty(), List.of());
+        this(kind, madeFor, nodes, steps, Optional.empty(), List.of(), List.of());
     }
 
     Plan withBalance(Balance why) {
-        return new Plan(kind, madeFor, nodes, steps, Optional.of(why), unreached);
+        return new Plan(kind, madeFor, nodes, steps, Optional.of(why), unreached, servers);
     }
 
     /**
@@ -64,7 +70,7 @@ public record Plan(
         if (isEmpty() && !silent.isEmpty()) {
             throw new RefusedException(PlanObstacle.ONLY_UNREACHED, silent);
         }
-        return new Plan(kind, madeFor, nodes, steps, balance, silent);
+        return new Plan(kind, madeFor, nodes, steps, balance, silent, servers);
     }
 
     /** Returns this plan with the steps of another plan for the same cluster prepended. */
@@ -79,7 +85,32 @@ public record Plan(
                 balance,
                 Stream.concat(first.unreached.stream(), unreached.stream())
                         .distinct()
-                        .toList());
+                        .toList(),
+                servers);
+    }
+
+    /** Returns a copy for a file or a journal, which notes the server at each address that only names one outside a cluster. */
+    public Plan withServers(Function<NodeAddress, Optional<Sighting>> sightings) {
+        Stream<NodeAddress> members = nodes.stream()
+                .filter(node -> node.id().equals(AddressId.of(node.address())))
+                .map(PlannedNode::address);
+        Stream<NodeAddress> sources = steps.stream()
+                .flatMap(step -> step instanceof PlanStep.ImportKeys keys ? Stream.of(keys.source()) : Stream.empty());
+        List<Sighting> seen = Stream.concat(members, sources)
+                .distinct()
+                .flatMap(address -> sightings.apply(address).stream())
+                .toList();
+        return new Plan(kind, madeFor, nodes, steps, balance, unreached, seen);
+    }
+
+    /** @throws RefusedException if an address leads to an unrelated server by now */
+    public void requireServers(Predicate<Sighting> isStillThere) {
+        for (Sighting server : servers) {
+            if (!isStillThere.test(server)) {
+                throw new RefusedException(
+                        PlanObstacle.SERVER_EXCHANGED, server.address().hostAndPort());
+            }
+        }
     }
 
     /** Returns a copy in which changes of options leave the configuration files as they are. */
@@ -106,7 +137,7 @@ public record Plan(
                 merged.add(step);
             }
         }
-        return new Plan(kind, madeFor, nodes, merged);
+        return new Plan(kind, madeFor, nodes, merged, Optional.empty(), List.of(), servers);
     }
 
     /** Returns a copy without the trial, for a value whose harm the user must accept beforehand. A trial would only undo it. */
@@ -119,7 +150,7 @@ public record Plan(
         List<PlanStep> changed = steps.stream()
                 .map(step -> step instanceof PlanStep.Configure set ? change.apply(set) : step)
                 .toList();
-        return new Plan(kind, madeFor, nodes, changed, balance, unreached);
+        return new Plan(kind, madeFor, nodes, changed, balance, unreached, servers);
     }
 
     public Optional<PlannedNode> node(NodeId id) {
@@ -209,7 +240,7 @@ public record Plan(
                         .filter(target -> move.slots().minus(target.slots()).isEmpty())
                         .isPresent());
         return movesOnly && haveArrived && !moves().isEmpty()
-                ? new Plan(kind, madeFor, nodes, List.of(), balance, unreached)
+                ? new Plan(kind, madeFor, nodes, List.of(), balance, unreached, servers)
                 : this;
     }
 

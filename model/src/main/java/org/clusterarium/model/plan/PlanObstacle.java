@@ -175,6 +175,8 @@ public enum PlanObstacle implements ReasonCode {
             "Nothing was changed, because this user lacks permissions for the plan. This command grants them:\n{0}\nRun it on {1}. If the servers have an ACL file, run ACL SAVE afterwards. At a managed service, use the tools of the provider instead"),
     NO_COMMAND(
             "Nothing was changed, because {0} does not have the command {1}. Its version has it, so its operator or its provider has taken it away.\nRemove the rename-command line and restart that server, or use the tools of the provider"),
+    SERVER_EXCHANGED(
+            "{0} leads to another server than when the plan was made. Make the address lead to the earlier server again, or make a new plan"),
     OTHER_PRODUCT(
             "Nothing was changed, because these servers are {0}. This program only watches them. Use the tools of {0}"),
     NO_COMMON_PORT(

@@ -141,12 +141,13 @@ public final class EarlierFormats {
         String asFile() {
             return "kind " + kind + "\nmadeFor " + madeFor + "\nnodes " + nodes.size() + "\n" + all(nodes)
                     + "steps " + steps.size() + "\n" + all(steps)
-                    + "balance " + balance() + "\n" + all(loads) + all(reasons) + "unreached " + unreached + "\n";
+                    + "balance " + balance() + "\n" + all(loads) + all(reasons) + "unreached " + unreached
+                    + "\nservers 0\n";
         }
 
         String inJournal() {
             return "plan kind: " + kind + " madeFor: " + madeFor + " nodes: " + nodes.size() + " steps: " + steps.size()
-                    + " balance: " + balance() + " unreached: " + unreached + "\n"
+                    + " balance: " + balance() + " unreached: " + unreached + " servers: 0\n"
                     + all(nodes) + all(steps) + all(loads) + all(reasons);
         }
     }

@@ -188,7 +188,8 @@ class PlanFileTest {
                 nodes,
                 steps,
                 Optional.of(balance),
-                List.of(id(2)));
+                List.of(id(2)),
+                List.of());
     }
 
     private static String text(Plan plan) throws IOException {

@@ -96,6 +96,7 @@ class PlanWordsTest {
                         List.of(),
                         List.of(new PlanStep.MoveSlots(move)),
                         Optional.of(new Balance(measure, loads, List.of(new MoveReason(NODE, other, cause, 866, 31)))),
+                        List.of(),
                         List.of());
                 String why = words.why(plan, move).orElseThrow();
                 assertThat(why).contains("01:6381").doesNotContain("{", "why.");
@@ -149,6 +150,7 @@ class PlanWordsTest {
                 List.of(),
                 List.of(new PlanStep.MoveSlots(move)),
                 Optional.of(balance),
+                List.of(),
                 List.of());
 
         assertThat(PlanWords.ofAddresses(ClusterTopology.EMPTY, Locale.ENGLISH)

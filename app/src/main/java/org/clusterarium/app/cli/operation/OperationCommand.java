@@ -252,7 +252,7 @@ public abstract class OperationCommand extends ServerCommand {
     /** Saves and prints the plan, and runs it unless this is a dry run. Returns the exit code. */
     protected int perform(Session session, PreviewedPlan planned) throws IOException {
         if (planFile.isPresent()) {
-            PlanStore.save(planned.plan(), planFile.get());
+            PlanStore.save(planned.plan().withServers(session.gateway().forSteps()::sighting), planFile.get());
         }
         if (!dryRun && planned.plan().isEmpty() && planned.plan().kind() == PlanKind.FIX) {
             lockOption.takeAndRelease(session, PlanKind.FIX);

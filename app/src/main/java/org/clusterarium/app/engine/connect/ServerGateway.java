@@ -29,12 +29,11 @@ import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Pacing;
-import org.clusterarium.model.deployment.SecretLabels;
-import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.deployment.Verdict;
 import org.clusterarium.model.observe.ExpectedServers;
 import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.Sighting;
 
 /**
  * The gateway to real servers. It uses lettuce for observing and {@link SocketTransport} for operations. It speaks RESP2, so that all server versions reply in the
@@ -43,7 +42,6 @@ import org.clusterarium.model.topology.NodeAddress;
 public final class ServerGateway implements ClusterGateway, WorkGateway {
     private static final NodeCommand SYNC = NodeCommand.of("SYNC");
 
-    private static final NodeReply NOT_SENT = new NodeReply.Error("NOTSENT something before it failed");
     /** Minimum timeout when restoring keys. A server needs seconds for a very large value, and with a shorter timeout every retry would fail. */
     private static final long WRITE_TIMEOUT_MILLIS = 30_000;
     /** Timeout for commands typed in the window, where the user can cancel a command that takes too long. */
@@ -55,8 +53,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     private final SocketTransport direct;
     private final Transport polling;
     private final ExchangeLog exchanges;
-    private final SecretLabels labels = new SecretLabels();
-    private final CommandCount commandCount = new CommandCount();
+
     private final ClusterGateway defaultView;
     private final Duration typedCommandTimeout;
     private volatile ConnectionMode mode;
@@ -172,6 +169,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     @Override
     public OwnCommands ownCommands(NodeAddress node) {
         return defaultView.ownCommands(node);
+    }
+
+    @Override
+    public Optional<Sighting> sighting(NodeAddress node) {
+        return defaultView.sighting(node);
     }
 
     @Override
@@ -301,39 +303,6 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
     }
 
-    private CompletionStage<List<NodeReply>> sendAndLog(
-            NodeAddress node,
-            List<NodeCommand> commands,
-            ConnectionMode now,
-            View view,
-            Supplier<CompletionStage<List<NodeReply>>> send) {
-        if (closed) {
-            return CompletableFuture.failedFuture(new GatewayClosedException());
-        }
-        List<Exchange> all = new ArrayList<>(commands.size());
-        for (NodeCommand command : commands) {
-            all.add(new Exchange(
-                    exchanges.nextNumber(), now, node, command, view.isPolling, view.changes(now, command)));
-        }
-        try {
-            options.listener().sendingAll(all);
-        } catch (IllegalStateException notRecorded) {
-            return CompletableFuture.failedFuture(notRecorded);
-        }
-        commandCount.sending(commands, view.isPolling);
-        return send.get().thenApply(answers -> {
-            commandCount.answered(node, commands, view.isPolling, answers.size());
-            List<NodeReply> replies = SecretParameters.masked(answers, commands, labels);
-            List<NodeReply> logged = new ArrayList<>(replies);
-            logged.replaceAll(view::forLog);
-            while (logged.size() < all.size()) {
-                logged.add(NOT_SENT);
-            }
-            options.listener().answeredAll(all, logged);
-            return replies;
-        });
-    }
-
     @Override
     public void close() {
         closed = true;
@@ -417,13 +386,23 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
 
         @Override
         public OwnCommands ownCommands(NodeAddress node) {
-            return commandCount.of(reachable(node));
+            return exchanges.ownCommands(reachable(node));
         }
 
         @Override
         public void reportListing(NodeAddress node, Listing listing) {
             trust.recordView(reachable(node), listing.view(), listing.histories(), routes);
             options.servers().record(reachable(node), listing, routes);
+        }
+
+        @Override
+        public Optional<Sighting> sighting(NodeAddress node) {
+            return servers().sighting(reachable(node), node, System.currentTimeMillis());
+        }
+
+        @Override
+        public boolean recall(Sighting stored) {
+            return servers().recall(reachable(stored.address()), stored, System.currentTimeMillis());
         }
 
         @Override
@@ -445,7 +424,15 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
                     return CompletableFuture.failedFuture(new CommandRefusedException(command, now));
                 }
             }
-            return sendAndLog(reachableTarget, commands, now, this, send);
+            if (closed) {
+                return CompletableFuture.failedFuture(new GatewayClosedException());
+            }
+            List<Exchange> all = new ArrayList<>(commands.size());
+            for (NodeCommand command : commands) {
+                all.add(new Exchange(
+                        exchanges.nextNumber(), now, reachableTarget, command, isPolling, changes(now, command)));
+            }
+            return exchanges.around(all, reachableTarget, isPolling, send, this::forLog);
         }
 
         boolean changes(ConnectionMode now, NodeCommand command) {

@@ -29,6 +29,8 @@ final class MigrationFolder implements AutoCloseable {
     private final ProcessLock lock;
     private volatile MigrationRecord record;
 
+    private Side[] sides = {};
+
     private MigrationFolder(Path path, ProcessLock lock, MigrationRecord record) {
         this.path = path;
         this.lock = lock;
@@ -73,6 +75,17 @@ final class MigrationFolder implements AutoCloseable {
         }
     }
 
+    /** Saves the servers of these sides now and with each change of the record. */
+    synchronized void keep(Side... both) {
+        sides = both;
+        try {
+            SightingsFile.save(path, both);
+        } catch (MigrationException unwritten) {
+            close();
+            throw unwritten;
+        }
+    }
+
     /** The folder of all migrations. */
     Path root() {
         return Objects.requireNonNull(path.getParent());
@@ -86,6 +99,7 @@ final class MigrationFolder implements AutoCloseable {
         try {
             Folders.write(FORMAT, changed, path.resolve(RECORD));
             record = changed;
+            SightingsFile.save(path, sides);
         } catch (IOException e) {
             throw Folders.failed(path, e);
         }

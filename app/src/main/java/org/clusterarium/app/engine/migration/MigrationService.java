@@ -60,6 +60,8 @@ public final class MigrationService {
                 earlier.map(record -> matches(record, source, target)).orElse(true);
         this.from = isAsGiven ? source : target;
         this.to = isAsGiven ? target : source;
+        SightingsFile.require(path, from);
+        SightingsFile.require(path, to);
         earlier.ifPresent(this::recognise);
     }
 
@@ -177,13 +179,15 @@ public final class MigrationService {
     }
 
     private MigrationFolder takeFolder(Set<Kind> accepted) {
-        return MigrationFolder.take(path, saved -> {
+        MigrationFolder folder = MigrationFolder.take(path, saved -> {
             if (!saved.map(MigrationRecord::switches).equals(earlier.map(MigrationRecord::switches))) {
                 throw new MigrationException(Kind.IN_USE);
             }
             MigrationRecord record = saved.orElse(MigrationRecord.of(from.name(), to.name()));
             return Optional.of(record.accepting(accepted).withServers(from.places(), to.places()));
         });
+        folder.keep(from, to);
+        return folder;
     }
 
     /**
@@ -281,6 +285,7 @@ public final class MigrationService {
                 .filter(entry -> leftSide(entry.getValue(), side).isPresent())
                 .map(Map.Entry::getKey)
                 .findFirst();
+        known.ifPresent(folder -> SightingsFile.require(folder, side));
         if (known.isEmpty() && !BackupUsers.existIn(side)) {
             throw new MigrationException(Kind.NOT_CLOSED, side.name());
         }

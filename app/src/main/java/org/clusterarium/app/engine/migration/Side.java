@@ -38,6 +38,7 @@ import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.Sighting;
 
 /** One of the two deployments of a migration. Any thread may use it. */
 public final class Side {
@@ -316,7 +317,19 @@ public final class Side {
         return lastLayout.servers().stream().map(this::place).toList();
     }
 
-    private String place(NodeAddress server) {
+    /** The servers that the addresses of the last poll have led to. */
+    List<Sighting> sightings() {
+        return lastLayout.servers().stream()
+                .flatMap(server -> gateway.forPolling().sighting(server).stream())
+                .toList();
+    }
+
+    /** Whether the address still leads to that server, or to its successor. */
+    boolean recall(Sighting server) {
+        return gateway.forPolling().recall(server);
+    }
+
+    String place(NodeAddress server) {
         return (sshServer.isEmpty() ? "" : sshServer + "/") + server.hostAndPort();
     }
 

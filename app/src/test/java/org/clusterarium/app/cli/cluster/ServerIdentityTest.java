@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
@@ -128,6 +130,88 @@ class ServerIdentityTest {
             Await.until(
                     "the second is shown",
                     () -> session.latest().nodes().values().stream().anyMatch(node -> node.keys() == 1));
+        }
+    }
+
+    @Test
+    void aSavedPlanAndAMigrationRefuseAServerThatWasExchangedSince() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                RedisProcess source = RedisProcess.start();
+                RedisProcess other = RedisProcess.start();
+                RedisProcess target = RedisProcess.start();
+                Forwarder forwarder = new Forwarder(List.of(source.address()))) {
+            source.send("SET", "cart", "lamp");
+            other.send("SET", "notes", "mine");
+            Commands commands = new Commands(folder);
+            String from = forwarder.address().hostAndPort();
+            String to = target.address().hostAndPort();
+            String seed = cluster.addresses().getFirst().hostAndPort();
+            String importing = folder.resolve("import.clusterarium-plan").toString();
+            String setting = folder.resolve("setting.clusterarium-plan").toString();
+            commands.execute("cluster", "import", seed, "--from", from, "--dry-run", "--save", importing);
+            commands.execute("cluster", "set-config", from, "slowlog-max-len=7", "--dry-run", "--save", setting);
+            assertThat(commands.execute("migrate", from, to, "--switch", "--yes"))
+                    .as(commands.said())
+                    .isZero();
+
+            forwarder.redirect(other.address());
+
+            for (List<String> line : List.of(
+                    List.of("cluster", "apply", importing, seed, "--yes"),
+                    List.of("cluster", "apply", setting, from, "--yes"),
+                    List.of("migrate", to, from, "--resume", "--switch", "--yes"),
+                    List.of("migrate", from, to, "--finish", "--reopen", "--yes"),
+                    List.of("migrate", from, "--finish", "--reopen", "--yes"))) {
+                assertThat(commands.execute(line.toArray(String[]::new)))
+                        .as(commands.said())
+                        .isEqualTo(1);
+                assertThat(commands.said()).as(line.toString()).contains(from + " leads to another server");
+            }
+            assertThat(other.ask("INFO", "keyspace")).contains("keys=1,");
+            assertThat(other.ask("GET", "notes")).isEqualTo("mine");
+
+            forwarder.redirect(source.address());
+
+            assertThat(commands.execute("migrate", from, to, "--finish", "--reopen", "--yes"))
+                    .as(commands.said())
+                    .isZero();
+            assertThat(commands.execute("cluster", "apply", importing, seed, "--yes"))
+                    .as(commands.said())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void aResumedImportRefusesASourceThatWasExchanged() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                RedisProcess source = RedisProcess.start();
+                RedisProcess other = RedisProcess.start();
+                Forwarder forwarder = new Forwarder(List.of(source.address()))) {
+            IntStream.range(0, 300).forEach(i -> source.send("SET", "key:" + i, "value"));
+            other.send("SET", "notes", "mine");
+            Commands commands = new Commands(folder);
+            String seed = cluster.addresses().getFirst().hostAndPort();
+            CompletableFuture<Integer> code = CompletableFuture.supplyAsync(
+                    () -> commands.execute(
+                            "cluster",
+                            "import",
+                            seed,
+                            "--from",
+                            forwarder.address().hostAndPort(),
+                            "--throttle",
+                            "20",
+                            "--yes"),
+                    Thread::startVirtualThread);
+            Await.until("keys move", () -> !source.ask("INFO", "keyspace").contains("keys=300,"));
+            forwarder.redirect(other.address());
+            forwarder.cut();
+            assertThat(code.join()).as(commands.said()).isEqualTo(1);
+
+            assertThat(commands.execute("cluster", "resume", seed, "--yes"))
+                    .as(commands.said())
+                    .isEqualTo(1);
+
+            assertThat(other.ask("GET", "notes")).isEqualTo("mine");
         }
     }
 

@@ -107,8 +107,11 @@ public final class OperationRun implements AutoCloseable {
             OperationListener listener)
             throws IOException {
         StepContext asked = Preflight.askServers(context, plan, now, options);
+        // after the preflight, which has reached each server
+        plan.requireServers(context.gateway()::recall);
         ServerCapabilities capabilities = asked.capabilities();
-        Operation operation = OperationJournals.prepare(plan, now, capabilities.slotsPerStep());
+        Operation operation = OperationJournals.prepare(
+                plan.withServers(context.gateway()::sighting), now, capabilities.slotsPerStep());
         OperationRun run = new OperationRun(
                 context,
                 journals.begin(operation),
@@ -235,6 +238,7 @@ public final class OperationRun implements AutoCloseable {
     }
 
     private Attempt nextAttempt(List<NodeView> found) {
+        state.operation().plan().requireServers(context.gateway()::recall);
         List<NodeView> views = unfinished(MergedView.of(found)).endMovesUnlessPickedUp(found);
         Recovery recovery = recovery(views);
         carriedOut = recovery.steps().stream()
@@ -282,6 +286,7 @@ public final class OperationRun implements AutoCloseable {
         if (!stillRunning.isEmpty()) {
             throw Recovery.rollBackRefused(stillRunning.getFirst());
         }
+        state.operation().plan().requireServers(context.gateway()::recall);
         List<Reason> doubts = rollbackDoubts(recovery, now);
         OperationRun back = begin(
                 context,
