@@ -273,7 +273,14 @@ class MigrationRunTest {
                 MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
                 TcpProxy door = TcpProxy.to(old.seed())) {
             old.run("SET early 1");
-            next.run("SET early 1; SET late 1");
+            // a successor that lacks the last write; an unrelated server would be refused
+            next.ask("REPLICAOF", old.seed().host(), "" + old.seed().port());
+            Await.until(
+                    "it is in sync",
+                    () -> next.ask("INFO", "replication").exact().contains("master_link_status:up"));
+            next.ask("REPLICAOF", "NO", "ONE");
+            next.ask("SET", "late", "1");
+            old.run("SET lost 1");
             List<NodeAddress> seeds = List.of(door.address());
             try (Running running = new Running(
                     folder, gateway -> new Side("source", "", gateway, seeds, seeds, Optional::empty), target)) {
