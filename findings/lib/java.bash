@@ -18,13 +18,3 @@ java_at_least() {
   done
   return 1
 }
-
-# javafx [OPTION…] FILE: runs this program with JavaFX 26.0.2, on its platform without a display; what it says is shown, and kept in $work/said
-javafx() {
-  local jdk module
-  jdk=$(java_at_least 24) || not_tried "JavaFX 26 needs Java 24 or later"
-  for module in base graphics controls; do library "org.openjfx:javafx-$module:26.0.2:jar:linux"; done
-  timeout 120 "$jdk/bin/java" -p "$cache/jars" --add-modules javafx.controls --enable-native-access=javafx.graphics -Dglass.platform=Headless \
-    -Dprism.order=sw "$@" 2>"$work/errors" | tee "$work/said"
-  [ -s "$work/said" ] || not_tried "$(tail -1 "$work/errors")"
-}
