@@ -42,11 +42,11 @@ import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -307,7 +307,7 @@ public final class SampleOperations implements Operations, Inspection {
                 ? new CompletableFuture<>()
                 : keys.map(CompletableFuture::completedStage)
                         .orElseGet(() -> CompletableFuture.failedStage(
-                                new RefusedException(PlanObstacle.NO_REPLICA_TO_READ, "cache-a:7000")));
+                                new RefusedException(CopyObstacle.NO_REPLICA_TO_READ, "cache-a:7000")));
     }
 
     @Override

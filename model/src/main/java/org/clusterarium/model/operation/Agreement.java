@@ -12,6 +12,7 @@ import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
@@ -62,7 +63,7 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
             if (!unclaimedSlotsOf(views, node).isEmpty()) {
                 boolean hasUsableReplica = merged.replicasOf(node).stream().anyMatch(ClusterNode::isUsable);
                 return new Agreement(
-                        Optional.of(Reason.of(PlanObstacle.OWNER_DEAD, node)), !hasUsableReplica, List.of());
+                        Optional.of(Reason.of(StepObstacle.OWNER_DEAD, node)), !hasUsableReplica, List.of());
             }
             awaited.remove(node);
         }
@@ -72,7 +73,7 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
                     .map(NodeView::observer)
                     .toList();
             if (!listing.isEmpty()) {
-                return waiting(Reason.of(PlanObstacle.LEARNT_AGAIN, listing, node), List.of());
+                return waiting(Reason.of(StepObstacle.LEARNT_AGAIN, listing, node), List.of());
             }
         }
         Membership membership = Membership.of(views);
@@ -92,7 +93,7 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
                 == 1;
         return sameOwners
                 ? new Agreement(Optional.empty(), false, List.of())
-                : waiting(Reason.of(PlanObstacle.OWNERS_DIFFER), List.of());
+                : waiting(Reason.of(StepObstacle.OWNERS_DIFFER), List.of());
     }
 
     /** Returns the slots that other nodes attribute to this node, and that no answering node claims. */
@@ -114,9 +115,9 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
     public static Reason reason(Membership.Gap gap) {
         return Reason.of(
                 switch (gap.lack()) {
-                    case UNLISTED -> PlanObstacle.NOT_ACCEPTED;
-                    case NO_ADDRESS -> PlanObstacle.WITHOUT_ADDRESS;
-                    case UNLINKED -> PlanObstacle.NO_BUS_LINK;
+                    case UNLISTED -> StepObstacle.NOT_ACCEPTED;
+                    case NO_ADDRESS -> StepObstacle.WITHOUT_ADDRESS;
+                    case UNLINKED -> StepObstacle.NO_BUS_LINK;
                 },
                 gap.node(),
                 gap.with());
@@ -125,6 +126,6 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
     /** Adds the remaining seconds of the FORGET ban to a NOT_ACCEPTED reason; returns other reasons unchanged. */
     public static Reason withTimeLeft(Reason why, long waitedSeconds) {
         long left = PlanStep.FORGET_WINDOW_MILLIS / MILLIS_PER_SECOND - waitedSeconds;
-        return why.what() == PlanObstacle.NOT_ACCEPTED && left > 0 ? Reason.of(PlanObstacle.UP_TO, why, left) : why;
+        return why.what() == StepObstacle.NOT_ACCEPTED && left > 0 ? Reason.of(StepObstacle.UP_TO, why, left) : why;
     }
 }

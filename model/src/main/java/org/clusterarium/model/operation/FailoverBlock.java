@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReplicatePlanner;
@@ -32,7 +32,7 @@ public final class FailoverBlock {
     }
 
     static Reason warning(NodeId replica) {
-        return Reason.of(PlanObstacle.STILL_NO_FAILOVER, replica);
+        return Reason.of(Leftover.STILL_NO_FAILOVER, replica);
     }
 
     /** The replicas that an operation has left blocked. One that does not answer counts too. */

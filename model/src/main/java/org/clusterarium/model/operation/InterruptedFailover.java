@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.FailoverMode;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -39,7 +41,7 @@ record InterruptedFailover(PlanStep step, NodeId master, NodeId replica, Cluster
     /** Why the failover cannot go on: only a person can choose between two masters that no Sentinel watches. */
     Optional<Reason> obstacle() {
         return !unwatchedServers().isEmpty() && isMaster(master) && isMaster(replica)
-                ? Optional.of(Reason.of(PlanObstacle.TWO_MASTERS, master, replica))
+                ? Optional.of(Reason.of(Leftover.TWO_MASTERS, master, replica))
                 : Optional.empty();
     }
 
@@ -56,11 +58,11 @@ record InterruptedFailover(PlanStep step, NodeId master, NodeId replica, Cluster
     /** What harms clients if the failover stays as it is. A master before Redis 6.2 steps down before its replica is promoted. */
     Optional<Reason> warning() {
         if (now.isUsable(replica) && now.follows(master, replica) && now.follows(replica, master)) {
-            return Optional.of(Reason.of(PlanObstacle.STEPPED_DOWN, master));
+            return Optional.of(Reason.of(StepObstacle.STEPPED_DOWN, master));
         } else if (obstacle().isPresent()) {
             return obstacle();
         }
-        return hasChangedRoles() ? Optional.of(Reason.of(PlanObstacle.WRITES_NOT_PAUSED, master)) : Optional.empty();
+        return hasChangedRoles() ? Optional.of(Reason.of(CheckResult.WRITES_NOT_PAUSED, master)) : Optional.empty();
     }
 
     private boolean isMaster(NodeId server) {

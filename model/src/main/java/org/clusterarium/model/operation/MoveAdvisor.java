@@ -8,11 +8,13 @@ import java.util.stream.Stream;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
+import org.clusterarium.model.plan.Drift;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -82,17 +84,17 @@ final class MoveAdvisor {
                 && !progress.fresh().isEmpty()) {
             // before Valkey 8, a failover loses the migration marks, and keys may already have moved
             draft.toComplete.add(new PlanStep.MoveKeys(to, from, progress.fresh()));
-            draft.left.add(Reason.of(PlanObstacle.KEYS_LEFT, progress.fresh(), to));
+            draft.left.add(Reason.of(Leftover.KEYS_LEFT, progress.fresh(), to));
         }
         if (!arriving.isEmpty()) {
             draft.toComplete.add(new PlanStep.MoveSlots(new SlotMove(from, to, arriving)));
         }
         if (!progress.open().isEmpty()) {
-            draft.left.add(Reason.of(PlanObstacle.HALF_MOVED, progress.open(), from, to));
+            draft.left.add(Reason.of(Leftover.HALF_MOVED, progress.open(), from, to));
         }
         SlotSet toMove = progress.fresh().plus(progress.open());
         if (!progress.elsewhere().isEmpty()) {
-            draft.block(step, PlanObstacle.SLOTS_TAKEN, progress.elsewhere());
+            draft.block(step, Drift.SLOTS_TAKEN, progress.elsewhere());
         } else if (toMove.isEmpty()) {
             draft.add(step, StepAdvice.Verdict.ALREADY_DONE, step.step());
         } else {
@@ -126,14 +128,14 @@ final class MoveAdvisor {
         SlotSet taken = missing.and(ownedByOthers(move.source(), target.id()));
         SlotSet inDoubt = missing.minus(taken).and(target.markedSlots());
         if (!inDoubt.isEmpty()) {
-            draft.left.add(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, move.source(), inDoubt));
+            draft.left.add(Reason.of(Leftover.MAY_BE_HALF_MOVED, move.source(), inDoubt));
         }
         if (missing.isEmpty()) {
             draft.add(step, StepAdvice.Verdict.ALREADY_DONE, step.step());
         } else if (taken.isEmpty()) {
-            draft.block(step, PlanObstacle.HEIR_MISSING, move.source());
+            draft.block(step, StepObstacle.HEIR_MISSING, move.source());
         } else {
-            draft.block(step, PlanObstacle.SLOTS_TAKEN, taken);
+            draft.block(step, Drift.SLOTS_TAKEN, taken);
         }
     }
 
@@ -148,9 +150,9 @@ final class MoveAdvisor {
         if (status == StepStatus.DONE) {
             draft.stranded.add(step.step());
         } else {
-            draft.block(step, isAlive ? PlanObstacle.NO_MASTER_ANY_MORE : PlanObstacle.HEIR_MISSING, move.target());
+            draft.block(step, isAlive ? StepObstacle.NO_MASTER_ANY_MORE : StepObstacle.HEIR_MISSING, move.target());
             if (!inDoubt.isEmpty()) {
-                draft.left.add(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, move.target(), inDoubt));
+                draft.left.add(Reason.of(Leftover.MAY_BE_HALF_MOVED, move.target(), inDoubt));
             }
         }
     }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterTopology;
 
 /**
@@ -112,7 +112,7 @@ public record OperationProgress(
                 pace,
                 byServers,
                 waitsForPerson,
-                awaited.filter(why -> why.what() != PlanObstacle.NOTHING_MOVES),
+                awaited.filter(why -> why.what() != StepObstacle.NOTHING_MOVES),
                 problem);
     }
 

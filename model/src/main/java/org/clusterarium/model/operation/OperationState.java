@@ -10,12 +10,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.ConfigObstacle;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -95,19 +99,19 @@ public final class OperationState {
         return status(step) == StepStatus.FAILED
                 && reason(step)
                         .filter(reason -> operation.steps().get(step).step() instanceof PlanStep.SaveData
-                                || reason.what() == PlanObstacle.SENTINEL_REFUSES
-                                || reason.what() == PlanObstacle.KEYS_ONLY_THERE
-                                || reason.what() == PlanObstacle.PROBE_REFUSED
+                                || reason.what() == SentinelObstacle.SENTINEL_REFUSES
+                                || reason.what() == StepObstacle.KEYS_ONLY_THERE
+                                || reason.what() == StepObstacle.PROBE_REFUSED
                                 || operation.plan().kind() == PlanKind.CONFIGURE && isRefusedSetting(reason)
-                                || reason.what() == PlanObstacle.TRIAL_UNDONE
-                                        && reason.all().noneMatch(harm -> harm.what() == PlanObstacle.TRIAL_EVICTS))
+                                || reason.what() == ConfigObstacle.TRIAL_UNDONE
+                                        && reason.all().noneMatch(harm -> harm.what() == ConfigObstacle.TRIAL_EVICTS))
                         .isPresent();
     }
 
     /** Whether a server has explicitly refused a setting. A server that did not reply may have applied it. */
     private static boolean isRefusedSetting(Reason reason) {
-        return reason.what() == PlanObstacle.TAKES_IT_NOT
-                && reason.all().noneMatch(cause -> cause.what() == PlanObstacle.NO_REPLY);
+        return reason.what() == StepObstacle.TAKES_IT_NOT
+                && reason.all().noneMatch(cause -> cause.what() == StepObstacle.NO_REPLY);
     }
 
     /** The steps that have changed a {@code replica-priority} for a failover, by their numbers, if no later step has restored it. */
@@ -164,25 +168,25 @@ public final class OperationState {
 
     /** Whether this source or target is known to have restarted, or to have been replaced. */
     public boolean hasRestarted(NodeId master) {
-        return lastingDoubts().contains(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, master));
+        return lastingDoubts().contains(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, master));
     }
 
     /** Whether a source or target has restarted or was replaced. It can have older keys, and reopen the slots that it had given away. */
     public boolean hasRestartedMaster() {
-        return results().stream().anyMatch(result -> result.what().what() == PlanObstacle.CHECK_TARGET_RESTARTED);
+        return results().stream().anyMatch(result -> result.what().what() == CheckResult.CHECK_TARGET_RESTARTED);
     }
 
     /** Whether a server has failed whose keys were counted. An atomic migration counts its keys at the target, and would report too few. */
     public boolean mayMiscountKeys() {
         return hasRestartedMaster()
-                || unverifiedReasons().stream().anyMatch(doubt -> doubt.what() == PlanObstacle.CHECK_UNANSWERED);
+                || unverifiedReasons().stream().anyMatch(doubt -> doubt.what() == CheckResult.CHECK_UNANSWERED);
     }
 
     /** The results of all checks. Of a check that was repeated, only the later one counts. */
     private List<Verification> results() {
         List<OperationEvent.Verified> all = new ArrayList<>();
         eventsOf(OperationEvent.Verified.class).forEach(next -> {
-            if (next.result().what().what() == PlanObstacle.CHECKED_AGAIN) {
+            if (next.result().what().what() == CheckResult.CHECKED_AGAIN) {
                 all.removeIf(earlier -> earlier.step() == next.step()
                         && earlier.result().repeated().equals(next.result()));
             } else {
@@ -200,15 +204,15 @@ public final class OperationState {
         Stream<Reason> unchecked = steps(StepStatus.DONE).stream()
                 .filter(step -> !verifiedSteps.contains(step.number()))
                 .limit(1)
-                .map(step -> Reason.of(PlanObstacle.NOT_CHECKED, step.number() + 1));
+                .map(step -> Reason.of(CheckResult.NOT_CHECKED, step.number() + 1));
         Stream<Reason> doubted = results().stream()
                 .filter(result -> result.outcome() != Verification.Outcome.PASSED)
                 .map(Verification::what);
         Stream<Reason> unreached = Stream.of(operation.plan().unreached())
                 .filter(nodes -> !nodes.isEmpty())
                 .map(nodes -> operation.plan().steps().stream().anyMatch(SentinelStep.class::isInstance)
-                        ? Reason.of(PlanObstacle.CHECK_SENTINELS_UNREACHED, nodes.size())
-                        : Reason.of(PlanObstacle.CHECK_UNREACHED, nodes));
+                        ? Reason.of(CheckResult.CHECK_SENTINELS_UNREACHED, nodes.size())
+                        : Reason.of(CheckResult.CHECK_UNREACHED, nodes));
         Stream<Reason> pinned = phase() == OperationPhase.DONE ? RolePin.warnings(this).stream() : Stream.empty();
         return Stream.of(unreached, pinned, doubted, unchecked)
                 .flatMap(some -> some)
@@ -219,9 +223,9 @@ public final class OperationState {
     /** Returns those {@link #checks} which say that a new value is not in the configuration file of some nodes. */
     public List<Reason> unsaved() {
         return checks().stream()
-                .filter(check -> check.what() == PlanObstacle.CHECKED_NO_REWRITE
-                        || check.what() == PlanObstacle.CHECKED_NO_FILE
-                        || check.what() == PlanObstacle.CHECKED_REWRITE_SKIPPED)
+                .filter(check -> check.what() == CheckResult.CHECKED_NO_REWRITE
+                        || check.what() == CheckResult.CHECKED_NO_FILE
+                        || check.what() == CheckResult.CHECKED_REWRITE_SKIPPED)
                 .toList();
     }
 
@@ -249,8 +253,7 @@ public final class OperationState {
     /** Whether a check has not shown that all moved keys reached the replicas of their target. */
     public boolean hasOpenCheck() {
         return results().stream()
-                .anyMatch(
-                        result -> result.isWorthRepeating() || result.what().what() == PlanObstacle.CHECK_INTERRUPTED);
+                .anyMatch(result -> result.isWorthRepeating() || result.what().what() == CheckResult.CHECK_INTERRUPTED);
     }
 
     /** The data losses that the checks have found. A rollback cannot undo them. */
@@ -259,7 +262,7 @@ public final class OperationState {
                 .map(OperationEvent.Verified::result)
                 .filter(result -> result.outcome() == Verification.Outcome.FAILED)
                 .map(Verification::what)
-                .filter(what -> what.what() != PlanObstacle.NOT_CHANGED)
+                .filter(what -> what.what() != CheckResult.NOT_CHANGED)
                 .toList();
     }
 
@@ -278,14 +281,14 @@ public final class OperationState {
             return ResultVerdict.NOT_VERIFIED;
         }
         // a server without a configuration file has no place to save a value
-        return unsaved().stream().allMatch(why -> why.what() == PlanObstacle.CHECKED_NO_FILE)
+        return unsaved().stream().allMatch(why -> why.what() == CheckResult.CHECKED_NO_FILE)
                 ? ResultVerdict.VERIFIED
                 : ResultVerdict.NOT_SAVED;
     }
 
     /** Whether this is a rollback that leaves steps out. It then is no success, even if all its own steps are done. */
     public boolean isPartialRollback() {
-        return results().stream().anyMatch(result -> result.what().what() == PlanObstacle.UNDONE_IN_PART);
+        return results().stream().anyMatch(result -> result.what().what() == Leftover.UNDONE_IN_PART);
     }
 
     /** Whether keys or slots were limited at any time. */

@@ -4,13 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -46,12 +49,12 @@ public record Recovery(
      */
     public Plan requireRollBack() {
         for (Reason reason : left) {
-            if (reason.what() == PlanObstacle.STEPPED_DOWN || reason.what() == PlanObstacle.TWO_MASTERS) {
+            if (reason.what() == StepObstacle.STEPPED_DOWN || reason.what() == Leftover.TWO_MASTERS) {
                 throw rollBackRefused(reason);
             }
         }
         List<Reason> doubts = left.stream()
-                .filter(reason -> reason.what() == PlanObstacle.MAY_BE_HALF_MOVED)
+                .filter(reason -> reason.what() == Leftover.MAY_BE_HALF_MOVED)
                 .toList();
         if (doubts.isEmpty()) {
             return rollBack;
@@ -61,7 +64,7 @@ public record Recovery(
         SlotSet slots = SlotSet.union(doubts.stream()
                 .filter(doubt -> doubt.facts().getFirst().equals(node))
                 .map(doubt -> (SlotSet) doubt.facts().getLast()));
-        throw rollBackRefused(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, node, slots));
+        throw rollBackRefused(Reason.of(Leftover.MAY_BE_HALF_MOVED, node, slots));
     }
 
     /**
@@ -75,7 +78,7 @@ public record Recovery(
                 .filter(step -> step instanceof PlanStep.MoveSlots
                         || state.operation().plan().kind() != Plan.PlanKind.UNDO)
                 .count();
-        return leftOut == 0 ? Optional.empty() : Optional.of(Reason.of(PlanObstacle.UNDONE_IN_PART, leftOut));
+        return leftOut == 0 ? Optional.empty() : Optional.of(Reason.of(Leftover.UNDONE_IN_PART, leftOut));
     }
 
     /** Creates the exception that refuses a rollback while slots may still be moving. */
@@ -95,7 +98,7 @@ public record Recovery(
                 .map(StepAdvice::resumeAs)
                 .anyMatch(step -> step instanceof PlanStep.MoveSlots || step instanceof PlanStep.ImportKeys);
         if (movesKeys && !state.losses().isEmpty()) {
-            throw new RefusedException(PlanObstacle.LOSS_REPEATS, state.losses().getFirst());
+            throw new RefusedException(Leftover.LOSS_REPEATS, state.losses().getFirst());
         }
     }
 
@@ -103,7 +106,7 @@ public record Recovery(
     public Optional<Reason> takenSlots() {
         return steps.stream()
                 .flatMap(step -> step.reason().stream())
-                .filter(why -> why.what() == PlanObstacle.SLOTS_TAKEN)
+                .filter(why -> why.what() == Drift.SLOTS_TAKEN)
                 .findFirst();
     }
 
@@ -153,7 +156,7 @@ public record Recovery(
                 return planned.by().stream()
                         .filter(node ->
                                 !revised.by().contains(node) && now.node(node).isPresent())
-                        .map(node -> Reason.of(PlanObstacle.CHECK_NOT_FORGOTTEN, node, planned.node()))
+                        .map(node -> Reason.of(CheckResult.CHECK_NOT_FORGOTTEN, node, planned.node()))
                         .toList();
             } else if (step.step() instanceof PlanStep.MoveSlots(var planned)
                     && resumeAs instanceof PlanStep.MoveSlots(var revised)) {
@@ -164,14 +167,14 @@ public record Recovery(
                     && now.has(Capability.BUS)
                     && !now.isUsable(failover.master())) {
                 // the replica may have won an ordinary election
-                return List.of(Reason.of(PlanObstacle.FAILED_IN_HANDOVER, failover.master()));
+                return List.of(Reason.of(CheckResult.FAILED_IN_HANDOVER, failover.master()));
             } else if (step.step() instanceof PlanStep.AwaitReplica(var replica, var planned)
                     && resumeAs instanceof PlanStep.AwaitReplica revised
                     && now.isUsable(planned)
                     && !revised.master().equals(planned)
                     && !now.topMaster(revised.master()).equals(now.topMaster(planned))) {
                 // no failover explains the other master
-                return List.of(Reason.of(PlanObstacle.REPLICA_GONE, replica, planned));
+                return List.of(Reason.of(Drift.REPLICA_GONE, replica, planned));
             }
             return List.of();
         }
@@ -182,9 +185,9 @@ public record Recovery(
             List<Reason> doubts = new ArrayList<>();
             if (!planned.source().equals(revised.source())) {
                 doubts.add(foreignSuccessor(planned.source(), revised.source(), before)
-                        .orElse(Reason.of(PlanObstacle.SOURCE_REPLACED, revised.source(), planned.source())));
+                        .orElse(Reason.of(CheckResult.SOURCE_REPLACED, revised.source(), planned.source())));
                 if (lacksMarks(revised, now)) {
-                    doubts.add(Reason.of(PlanObstacle.SERVED_HALF_MOVED, revised.source()));
+                    doubts.add(Reason.of(CheckResult.SERVED_HALF_MOVED, revised.source()));
                 }
             }
             foreignSuccessor(planned.target(), revised.target(), before).ifPresent(doubts::add);
@@ -196,7 +199,7 @@ public record Recovery(
             return before.node(successor)
                     .filter(node ->
                             node.isReplica() && !before.topMaster(successor).equals(before.topMaster(master)))
-                    .map(node -> Reason.of(PlanObstacle.FOREIGN_SUCCESSOR, successor, master));
+                    .map(node -> Reason.of(CheckResult.FOREIGN_SUCCESSOR, successor, master));
         }
 
         /** Whether the source serves slots that the target imports, without sending clients there. */

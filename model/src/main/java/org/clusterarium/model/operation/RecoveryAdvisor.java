@@ -15,10 +15,11 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
@@ -123,7 +124,7 @@ public final class RecoveryAdvisor {
         back.steps.addAll(0, preparation);
         for (PlanStep step : preparation) {
             if (step instanceof PlanStep.ClaimSlots(var successor, var slots)) {
-                draft.left.add(Reason.of(PlanObstacle.KEYS_LEFT, slots, successor));
+                draft.left.add(Reason.of(Leftover.KEYS_LEFT, slots, successor));
             }
         }
         Plan rollBack = new Plan(PlanKind.UNDO, identity, operation.plan().nodes(), back.steps);
@@ -230,11 +231,11 @@ public final class RecoveryAdvisor {
         // a paused step counts as not begun, although it has sent keys
         if (!isYetToCome(step)
                 && (step.step() instanceof PlanStep.RestoreData || step.step() instanceof PlanStep.ImportKeys)) {
-            draft.left.add(Reason.of(PlanObstacle.KEYS_IN_PART));
+            draft.left.add(Reason.of(CopyObstacle.KEYS_IN_PART));
             draft.stranded.add(step.step());
         }
         if (wasBegun && step.step() instanceof PlanStep.MoveKeys move) {
-            draft.left.add(Reason.of(PlanObstacle.KEYS_LEFT, move.slots(), move.source()));
+            draft.left.add(Reason.of(Leftover.KEYS_LEFT, move.slots(), move.source()));
         }
         draft.add(step, wasBegun ? StepAdvice.Verdict.TO_COMPLETE : StepAdvice.Verdict.TO_DO, step.step());
     }
@@ -251,12 +252,12 @@ public final class RecoveryAdvisor {
     private void adviseRemoval(OperationStep step, boolean wasBegun) {
         // a paused step counts as not begun, although it has sent commands
         if (step.step() instanceof PlanStep.Forget forget && (wasBegun || !isYetToCome(step) && isPartlyDone(forget))) {
-            draft.left.add(lastCopy(forget.node()).orElse(Reason.of(PlanObstacle.HALF_FORGOTTEN, forget.node())));
+            draft.left.add(lastCopy(forget.node()).orElse(Reason.of(Leftover.HALF_FORGOTTEN, forget.node())));
         } else if (step.step() instanceof PlanStep.Reset reset && isForgotten(reset.node())) {
             lastCopy(reset.node()).ifPresentOrElse(draft.left::add, () -> {
                 // this cannot be undone: a node that all have forgotten must not continue as a member
                 draft.toComplete.add(reset);
-                draft.left.add(Reason.of(PlanObstacle.FORGOTTEN_ONLY, reset.node()));
+                draft.left.add(Reason.of(Leftover.FORGOTTEN_ONLY, reset.node()));
             });
         }
     }
@@ -276,8 +277,7 @@ public final class RecoveryAdvisor {
                 .filter(node -> node.isReplica()
                         && !now.isUsable(master)
                         && !now.slotsOf(master).isEmpty())
-                .map(node ->
-                        Reason.of(PlanObstacle.FORGOTTEN_COPY, node.address().hostAndPort()));
+                .map(node -> Reason.of(Leftover.FORGOTTEN_COPY, node.address().hostAndPort()));
     }
 
     /**

@@ -5,9 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterarium.model.plan.AtomicObstacle;
+import org.clusterarium.model.plan.CopyObstacle;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelObstacle;
+import org.clusterarium.model.plan.StepObstacle;
 
 /** What the user can do about a failed step, derived from its reason. Resuming later or rolling back is always possible too. */
 public enum Remedy {
@@ -45,34 +49,34 @@ public enum Remedy {
     /** Whether a step has failed because roles or keys have changed since the plan was made. No remedy helps another attempt then. */
     static boolean needsNewPlan(Reason reason) {
         return reason.all().anyMatch(one -> switch (one.what()) {
-            case PlanObstacle.ROLE_CHANGED,
-                    PlanObstacle.REPLICA_GONE,
-                    PlanObstacle.LIVES_AGAIN,
-                    PlanObstacle.EMPTIED_SINCE,
+            case Drift.ROLE_CHANGED,
+                    Drift.REPLICA_GONE,
+                    Drift.LIVES_AGAIN,
+                    Drift.EMPTIED_SINCE,
                     PlanObstacle.LAST_COPY,
                     PlanObstacle.MASTER_IS_EMPTY,
                     AtomicObstacle.IMPORT_WOKE,
-                    PlanObstacle.OTHER_PROMOTED,
-                    PlanObstacle.SLOTS_TAKEN -> true;
+                    SentinelObstacle.OTHER_PROMOTED,
+                    Drift.SLOTS_TAKEN -> true;
             default -> false;
         });
     }
 
     private static Remedy ofOne(Reason reason) {
         return switch (reason.what()) {
-            case PlanObstacle.SAID -> ofError(reason.text());
-            case PlanObstacle.KEYS_IN_THE_WAY,
+            case StepObstacle.SAID -> ofError(reason.text());
+            case StepObstacle.KEYS_IN_THE_WAY,
                     MoveObstacle.FOREIGN_KEY,
                     MoveObstacle.BUSY_AGAIN,
-                    PlanObstacle.KEY_EXISTS -> REPLACE_OR_REMOVE;
-            case PlanObstacle.NO_REPLY,
+                    CopyObstacle.KEY_EXISTS -> REPLACE_OR_REMOVE;
+            case StepObstacle.NO_REPLY,
                     MoveObstacle.MOVE_TOO_SLOW,
-                    PlanObstacle.GIVES_NO_ANSWER,
+                    StepObstacle.GIVES_NO_ANSWER,
                     PlanObstacle.UNREACHABLE,
-                    PlanObstacle.OWNER_DEAD,
+                    StepObstacle.OWNER_DEAD,
                     PlanObstacle.MASTER_HANGS,
-                    PlanObstacle.NOT_ACCEPTED,
-                    PlanObstacle.KEYS_WITHOUT_OWNER,
+                    StepObstacle.NOT_ACCEPTED,
+                    StepObstacle.KEYS_WITHOUT_OWNER,
                     AtomicObstacle.MOVE_MAY_GO_ON,
                     PlanObstacle.CONNECTION_CLOSED -> NODE;
             default -> NONE;

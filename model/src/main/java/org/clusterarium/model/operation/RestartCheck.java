@@ -11,6 +11,7 @@ import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -25,7 +26,7 @@ public record RestartCheck(List<Noted> notes, String version) {
 
     /** Valkey 8 has raised the default from 1 MB to 10 MB. An upgrade must not stop for that. */
     private static final Reason NEW_DEFAULT =
-            Reason.of(PlanObstacle.SETTING_DIFFERS, "repl-backlog-size", "10485760", "1048576");
+            Reason.of(StepObstacle.SETTING_DIFFERS, "repl-backlog-size", "10485760", "1048576");
 
     public RestartCheck {
         notes = List.copyOf(notes);
@@ -72,20 +73,20 @@ public record RestartCheck(List<Noted> notes, String version) {
     public List<Reason> differences(Noted now, boolean startedEmpty) {
         Optional<Noted> before = before(now.node());
         if (before.filter(earlier -> earlier.runId().equals(now.runId())).isPresent()) {
-            return List.of(Reason.of(PlanObstacle.NOT_RESTARTED, now.node(), now.version()));
+            return List.of(Reason.of(StepObstacle.NOT_RESTARTED, now.node(), now.version()));
         }
         List<Reason> differences = new ArrayList<>(unreadable(now));
         wantedVersion()
                 .filter(wanted -> !ReportedVersion.is(now.version(), wanted))
                 .ifPresent(wanted ->
-                        differences.add(Reason.of(PlanObstacle.OTHER_VERSION, now.node(), now.version(), wanted)));
+                        differences.add(Reason.of(StepObstacle.OTHER_VERSION, now.node(), now.version(), wanted)));
         before.ifPresent(earlier -> {
             if (keepsData(now.node()) && (startedEmpty || wasSeenEmpty(now))) {
-                differences.add(Reason.of(PlanObstacle.STARTED_EMPTY, now.node(), earlier.keys()));
+                differences.add(Reason.of(StepObstacle.STARTED_EMPTY, now.node(), earlier.keys()));
             }
             List<Reason> changed = changed(earlier, now);
             if (!changed.isEmpty()) {
-                differences.add(Reason.of(PlanObstacle.OTHER_SETTINGS, now.node(), changed));
+                differences.add(Reason.of(StepObstacle.OTHER_SETTINGS, now.node(), changed));
             }
         });
         return differences;
@@ -98,11 +99,11 @@ public record RestartCheck(List<Noted> notes, String version) {
      */
     public Optional<Reason> ofSentinel(String address, String before, String runId, String reported) {
         if (before.equals(runId)) {
-            return Optional.of(Reason.of(PlanObstacle.NOT_RESTARTED, address, reported));
+            return Optional.of(Reason.of(StepObstacle.NOT_RESTARTED, address, reported));
         }
         return wantedVersion()
                 .filter(wanted -> !ReportedVersion.is(reported, wanted))
-                .map(wanted -> Reason.of(PlanObstacle.OTHER_VERSION, address, reported, wanted));
+                .map(wanted -> Reason.of(StepObstacle.OTHER_VERSION, address, reported, wanted));
     }
 
     /** For a node of a cluster: reports if its new product cannot share the cluster bus with its former one. Only the first such node is reported. */
@@ -171,7 +172,7 @@ public record RestartCheck(List<Noted> notes, String version) {
                 .filter(setting -> expected.containsKey(setting.getKey())
                         && !setting.getValue().equals(expected.get(setting.getKey())))
                 .map(setting -> Reason.of(
-                        PlanObstacle.SETTING_DIFFERS,
+                        StepObstacle.SETTING_DIFFERS,
                         setting.getKey(),
                         quoted(setting.getValue()),
                         quoted(expected.getOrDefault(setting.getKey(), ""))))

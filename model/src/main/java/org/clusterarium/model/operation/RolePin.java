@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -34,7 +34,7 @@ public final class RolePin {
 
     static List<Reason> warnings(OperationState state) {
         return remaining(state).stream()
-                .map(node -> Reason.of(PlanObstacle.STILL_PINNED, node))
+                .map(node -> Reason.of(Leftover.STILL_PINNED, node))
                 .toList();
     }
 

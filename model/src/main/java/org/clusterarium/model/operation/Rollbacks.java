@@ -4,14 +4,16 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.FailoverPlanner;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.SentinelPlanner;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeId;
 
 /** Plans the way back from an operation. Most are their steps in reverse; some must be planned anew, because the servers have reacted since. */
@@ -29,7 +31,7 @@ public final class Rollbacks {
         Plan back =
                 replanned(operation, now).orElseGet(() -> reversed(RecoveryAdvisor.advise(operation, views), views));
         if (back.isEmpty()) {
-            throw new RefusedException(PlanObstacle.NOTHING_TO_UNDO);
+            throw new RefusedException(Leftover.NOTHING_TO_UNDO);
         }
         return RemoveNodePlanner.withShutdown(back.withWholeMoves(), now, isLab);
     }
@@ -48,11 +50,11 @@ public final class Rollbacks {
                 .filter(master -> views.stream().map(NodeView::observer).noneMatch(master::equals))
                 .findFirst();
         if (back.isEmpty() && silent.isPresent()) {
-            throw Recovery.rollBackRefused(Reason.of(PlanObstacle.HEIR_MISSING, silent.get()));
+            throw Recovery.rollBackRefused(Reason.of(StepObstacle.HEIR_MISSING, silent.get()));
         }
         if (back.isEmpty() && !recovery.irreversible().isEmpty()) {
-            Reason impossible = Reason.of(PlanObstacle.UNDO_IMPOSSIBLE);
-            Reason inPart = Reason.of(PlanObstacle.KEYS_IN_PART);
+            Reason impossible = Reason.of(Leftover.UNDO_IMPOSSIBLE);
+            Reason inPart = Reason.of(CopyObstacle.KEYS_IN_PART);
             String consequence = recovery.left().contains(inPart) ? ". As it stands, " + inPart.text() : "";
             throw new RefusedException(impossible.text() + consequence, impossible);
         }

@@ -11,7 +11,7 @@ import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.ConfigObstacle;
 import org.clusterarium.model.plan.Reason;
 
 /** Checks whether a new configuration value has harmed a node, by comparing its state before and after the change. */
@@ -55,14 +55,14 @@ public final class SettingTrial {
         obstacles.removeAll(NodeInfo.parse(before.exact()).obstacles());
         obstacles.removeAll(NOT_FROM_OPTIONS);
         if (increaseOf(now, "evicted_keys") > 0 && !wasFull()) {
-            return Optional.of(Reason.of(PlanObstacle.TRIAL_EVICTS, increaseOf(now, "evicted_keys")));
+            return Optional.of(Reason.of(ConfigObstacle.TRIAL_EVICTS, increaseOf(now, "evicted_keys")));
         } else if (obstacles.contains(WriteObstacle.CONNECTIONS) || obstacles.contains(WriteObstacle.NO_CONNECTIONS)) {
-            return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_CONNECTIONS));
+            return Optional.of(Reason.of(ConfigObstacle.TRIAL_NO_CONNECTIONS));
         } else if (!obstacles.isEmpty() || tookWrites && !takesWrites(replies)) {
-            return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_WRITES));
+            return Optional.of(Reason.of(ConfigObstacle.TRIAL_NO_WRITES));
         }
         return increaseOf(now, "connected_slaves") < 0
-                ? Optional.of(Reason.of(PlanObstacle.TRIAL_LOSES_REPLICA))
+                ? Optional.of(Reason.of(ConfigObstacle.TRIAL_LOSES_REPLICA))
                 : Optional.empty();
     }
 

@@ -13,9 +13,12 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
 import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.MoveObstacle;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +144,7 @@ public final class SlotMigration {
             case MOVED -> others.isEmpty() ? Phase.DONE : Phase.TELL_OTHERS;
             case ELSEWHERE -> Phase.FAILED;
         };
-        failure = phase == Phase.FAILED ? Reason.of(PlanObstacle.SLOTS_TAKEN, SlotSet.ofSlots(List.of(slot))) : null;
+        failure = phase == Phase.FAILED ? Reason.of(Drift.SLOTS_TAKEN, SlotSet.ofSlots(List.of(slot))) : null;
     }
 
     int slot() {
@@ -422,7 +425,7 @@ public final class SlotMigration {
         stuckKeys.confirmed(listed);
         phase = next;
         if (stuckKeys.isStuck()) {
-            fail(Reason.of(PlanObstacle.NOT_CHANGED, node));
+            fail(Reason.of(CheckResult.NOT_CHANGED, node));
         }
     }
 
@@ -458,14 +461,14 @@ public final class SlotMigration {
         }
 
         if (attempt >= options.attempts()) {
-            fail(Reason.of(PlanObstacle.ATTEMPTS, reason, attempt));
+            fail(Reason.of(StepObstacle.ATTEMPTS, reason, attempt));
         }
     }
 
     private Reason nodeError(NodeReply answer) {
-        PlanObstacle who = switch (phase) {
-            case OPEN_TARGET, CHECK_TARGET, TELL_TARGET, LIST_COPIES, DROP_COPIES -> PlanObstacle.TARGET_SAYS;
-            default -> PlanObstacle.SOURCE_SAYS;
+        ReasonCode who = switch (phase) {
+            case OPEN_TARGET, CHECK_TARGET, TELL_TARGET, LIST_COPIES, DROP_COPIES -> StepObstacle.TARGET_SAYS;
+            default -> StepObstacle.SOURCE_SAYS;
         };
         return Reason.of(who, Reason.fromReply(answer));
     }

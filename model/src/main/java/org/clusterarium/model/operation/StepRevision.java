@@ -3,13 +3,16 @@ package org.clusterarium.model.operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.FixObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReasonCode;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -63,7 +66,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 }
                 case PlanStep.AddSlots(var node, var slots) -> {
                     SlotSet taken = slots.and(then.assignedSlots()).minus(then.slotsOf(node));
-                    yield taken.isEmpty() ? ifReachable(node) : blocked(PlanObstacle.SLOTS_OWNED, taken);
+                    yield taken.isEmpty() ? ifReachable(node) : blocked(Drift.SLOTS_OWNED, taken);
                 }
                 // no successor has the writes that only this master accepted
                 case PlanStep.SaveData save when plan.kind() == Plan.PlanKind.REPLICATE -> ifReachable(save.node());
@@ -75,9 +78,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 case PlanStep.CloseSlots(var node, var slots) -> ifReachable(node);
                 case PlanStep.DeleteSlots(var node, var slots) -> ifReachable(node);
                 case PlanStep.Detach(var node, var master) ->
-                    step.rule().violation(now).isPresent()
-                            ? blocked(PlanObstacle.ROLE_CHANGED, node)
-                            : ifReachable(node);
+                    step.rule().violation(now).isPresent() ? blocked(Drift.ROLE_CHANGED, node) : ifReachable(node);
                 // unchanged: if a node is missing by now, the step itself reports that
                 default -> runAs(step);
             };
@@ -141,7 +142,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                     .map(ClusterNode::id)
                     .filter(master -> !master.equals(node))
                     .map(master -> runAs(new PlanStep.Replicate(node, master)))
-                    .orElseGet(() -> blocked(PlanObstacle.MASTER_GONE, replicate.master()));
+                    .orElseGet(() -> blocked(Drift.MASTER_GONE, replicate.master()));
         }
 
         /** Revises the wait for a replica, which the previous step may have attached to another master. */
@@ -152,11 +153,11 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             }
             Optional<NodeId> master = then.node(node).flatMap(ClusterNode::masterId);
             return master.map(followed -> isDead(followed) || isGone(followed)
-                            ? blocked(PlanObstacle.MASTER_GONE, followed)
+                            ? blocked(Drift.MASTER_GONE, followed)
                             : runAs(new PlanStep.AwaitReplica(node, followed)))
                     .orElseGet(() -> then.isUsable(wait.master())
-                            ? blocked(PlanObstacle.REPLICA_GONE, node, wait.master())
-                            : blocked(PlanObstacle.MASTER_GONE, wait.master()));
+                            ? blocked(Drift.REPLICA_GONE, node, wait.master())
+                            : blocked(Drift.MASTER_GONE, wait.master()));
         }
 
         private StepRevision failOver(PlanStep.Failover failover) {
@@ -172,7 +173,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             if (!then.has(Capability.BUS)) {
                 return then.isHeir(successor, failover.master())
                         ? runAs(failover)
-                        : blocked(PlanObstacle.REPLICA_GONE, successor, master);
+                        : blocked(Drift.REPLICA_GONE, successor, master);
             }
             // a replica that now follows another shard would take over the wrong slots
             boolean isSameShard = master.equals(failover.master())
@@ -180,7 +181,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                             .filter(now -> now.id().equals(master))
                             .isPresent();
             if (!isSameShard) {
-                return blocked(PlanObstacle.REPLICA_GONE, successor, failover.master());
+                return blocked(Drift.REPLICA_GONE, successor, failover.master());
             }
             FailoverMode mode = !isDead(master)
                     ? FailoverMode.ORDERLY
@@ -196,7 +197,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 return ownsSlots(node, owned);
             }
             if (then.replicasOf(node).stream().anyMatch(ClusterNode::isUsable)) {
-                return blocked(PlanObstacle.GHOST_FOLLOWED, node);
+                return blocked(FixObstacle.GHOST_FOLLOWED, node);
             }
             Optional<ClusterNode> suspected = then.nodes().stream()
                     .filter(other -> !other.has(NodeFlag.FAIL)
@@ -226,7 +227,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             }
             return Successor.of(save.master(), before, then)
                     .map(master -> runAs(new PlanStep.SaveData(master.id(), master.id())))
-                    .orElseGet(() -> blocked(PlanObstacle.HEIR_MISSING, save.master()));
+                    .orElseGet(() -> blocked(StepObstacle.HEIR_MISSING, save.master()));
         }
 
         /** Returns the step unchanged if all the nodes are reachable; otherwise it is blocked. */
@@ -255,7 +256,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
 
         /** Names the slots that the node has at present. Earlier steps may add to them. */
         private StepRevision ownsSlots(NodeId node, SlotSet atItsTurn) {
-            return blocked(PlanObstacle.OWNS_BY_NOW, node, now.slotsOf(node).isEmpty() ? atItsTurn : now.slotsOf(node));
+            return blocked(Drift.OWNS_BY_NOW, node, now.slotsOf(node).isEmpty() ? atItsTurn : now.slotsOf(node));
         }
 
         private StepRevision notNeeded() {

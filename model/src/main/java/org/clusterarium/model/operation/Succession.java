@@ -7,9 +7,9 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -65,8 +65,8 @@ public record Succession(Optional<NodeId> awaited) {
     /** A master that imports slots from a lost one serves no key until that move goes on. So its moves from other masters fail too. */
     private static boolean isOutage(Reason failure) {
         return failure.all()
-                .anyMatch(one -> one.what() == PlanObstacle.OWNER_DEAD
-                        || one.what() == PlanObstacle.SAID && one.text().contains("CLUSTERDOWN"));
+                .anyMatch(one -> one.what() == StepObstacle.OWNER_DEAD
+                        || one.what() == StepObstacle.SAID && one.text().contains("CLUSTERDOWN"));
     }
 
     /** Masters whose successors a step can go on with; none if it cannot. */

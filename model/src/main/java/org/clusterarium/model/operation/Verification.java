@@ -7,8 +7,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.plan.AtomicObstacle;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.CopyObstacle;
+import org.clusterarium.model.plan.Drift;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.MoveObstacle;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReasonCode;
 
@@ -42,25 +45,25 @@ public record Verification(Outcome outcome, Reason what) {
 
     /** Whether a server was unreachable or lagging, so that the same check may pass later. */
     public boolean isWorthRepeating() {
-        return what.what() == PlanObstacle.CHECK_UNANSWERED || what.what() == PlanObstacle.CHECK_REPLICA_BEHIND;
+        return what.what() == CheckResult.CHECK_UNANSWERED || what.what() == CheckResult.CHECK_REPLICA_BEHIND;
     }
 
     /** Whether a check that has passed for other steps would now read as a statement about all of them. */
     boolean undermines(Reason check) {
         return switch (check.what()) {
-            case PlanObstacle.CHECKED_KEYS, PlanObstacle.CHECKED_REMOVALS ->
-                doubtsKeys() || what.what() == PlanObstacle.CHECK_UNANSWERED;
-            case PlanObstacle.CHECKED_REPLICAS ->
-                isWorthRepeating() || what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
-            case PlanObstacle.CHECKED_IMPORT -> what.what() == PlanObstacle.CHECK_TARGET_RESTARTED;
-            case PlanObstacle.CHECKED_VIEWS ->
-                what.what() == PlanObstacle.CHECK_TARGET_RESTARTED || what.what() == PlanObstacle.ROLE_CHANGED;
-            case PlanObstacle.CHECKED_ROLES ->
+            case CheckResult.CHECKED_KEYS, CheckResult.CHECKED_REMOVALS ->
+                doubtsKeys() || what.what() == CheckResult.CHECK_UNANSWERED;
+            case CheckResult.CHECKED_REPLICAS ->
+                isWorthRepeating() || what.what() == CheckResult.CHECK_TARGET_RESTARTED;
+            case CheckResult.CHECKED_IMPORT -> what.what() == CheckResult.CHECK_TARGET_RESTARTED;
+            case CheckResult.CHECKED_VIEWS ->
+                what.what() == CheckResult.CHECK_TARGET_RESTARTED || what.what() == Drift.ROLE_CHANGED;
+            case CheckResult.CHECKED_ROLES ->
                 List.of(
-                                PlanObstacle.REPLICA_NOT_MOVED,
-                                PlanObstacle.REPLICA_GONE,
-                                PlanObstacle.ROLE_CHANGED,
-                                PlanObstacle.FORMER_MASTER_DOWN)
+                                Leftover.REPLICA_NOT_MOVED,
+                                Drift.REPLICA_GONE,
+                                Drift.ROLE_CHANGED,
+                                CheckResult.FORMER_MASTER_DOWN)
                         .contains(what.what());
             default -> false;
         };
@@ -69,16 +72,16 @@ public record Verification(Outcome outcome, Reason what) {
     /** Whether the check has found a loss or a difference that clients and expiry cannot explain, even if the operation could go on. */
     boolean isFault() {
         return switch (what.what()) {
-            case PlanObstacle.CHECK_UNEXPLAINED,
-                    PlanObstacle.KEYS_LOST,
-                    PlanObstacle.COMMANDS_REFUSED,
-                    PlanObstacle.CHECK_EARLIER_LOSS,
-                    PlanObstacle.FEWER_AFTER_WORK,
-                    PlanObstacle.CHECK_TWO_VALUES,
-                    PlanObstacle.CHECK_OTHER_VALUE,
+            case CheckResult.CHECK_UNEXPLAINED,
+                    CheckResult.KEYS_LOST,
+                    CheckResult.COMMANDS_REFUSED,
+                    CheckResult.CHECK_EARLIER_LOSS,
+                    CheckResult.FEWER_AFTER_WORK,
+                    CheckResult.CHECK_TWO_VALUES,
+                    CheckResult.CHECK_OTHER_VALUE,
                     AtomicObstacle.CHECK_BLESS_DROPPED,
-                    PlanObstacle.BACKUP_HAS_MODULES,
-                    PlanObstacle.RDB_TOO_NEW -> true;
+                    CopyObstacle.BACKUP_HAS_MODULES,
+                    CopyObstacle.RDB_TOO_NEW -> true;
             default -> false;
         };
     }
@@ -86,11 +89,11 @@ public record Verification(Outcome outcome, Reason what) {
     /** Whether moved keys are missing, or may be. */
     private boolean doubtsKeys() {
         return switch (what.what()) {
-            case PlanObstacle.CHECK_TARGET_RESTARTED,
-                    PlanObstacle.CHECK_FEWER_KEYS,
-                    PlanObstacle.CHECK_NAMES_MISSING,
-                    PlanObstacle.CHECK_UNEXPLAINED,
-                    PlanObstacle.KEYS_LOST -> true;
+            case CheckResult.CHECK_TARGET_RESTARTED,
+                    CheckResult.CHECK_FEWER_KEYS,
+                    CheckResult.CHECK_NAMES_MISSING,
+                    CheckResult.CHECK_UNEXPLAINED,
+                    CheckResult.KEYS_LOST -> true;
             default -> false;
         };
     }
@@ -101,9 +104,9 @@ public record Verification(Outcome outcome, Reason what) {
                 && (doubtsKeys()
                         || what.what() == MoveObstacle.KEYS_UNCONFIRMED
                         || isOfDefect()
-                        || what.what() == PlanObstacle.FOREIGN_SUCCESSOR
-                        || what.what() == PlanObstacle.SOURCE_REPLACED
-                        || what.what() == PlanObstacle.SERVED_HALF_MOVED);
+                        || what.what() == CheckResult.FOREIGN_SUCCESSOR
+                        || what.what() == CheckResult.SOURCE_REPLACED
+                        || what.what() == CheckResult.SERVED_HALF_MOVED);
     }
 
     private boolean isOfDefect() {
@@ -118,7 +121,7 @@ public record Verification(Outcome outcome, Reason what) {
 
     /** Returns a marker that this check was repeated, so that the new result replaces this one. */
     public Verification repeated() {
-        return passed(PlanObstacle.CHECKED_AGAIN, what);
+        return passed(CheckResult.CHECKED_AGAIN, what);
     }
 
     /** The worse of the two; this one if they are equally good. */

@@ -23,7 +23,7 @@ public final class BackupPlanner {
         boolean hasSlots = picture.topology().has(Capability.SLOTS);
         SlotSet covered = picture.topology().coveredSlots();
         if (hasSlots && !covered.equals(SlotSet.ALL)) {
-            throw new RefusedException(PlanObstacle.BACKUP_NOT_WHOLE, SlotSet.ALL.minus(covered));
+            throw new RefusedException(CopyObstacle.BACKUP_NOT_WHOLE, SlotSet.ALL.minus(covered));
         }
         PlanBuilder plan = PlanBuilder.of(PlanKind.BACKUP, picture);
         List<ClusterNode> owners = owners(picture);

@@ -47,7 +47,7 @@ final class BufferRepair {
             if (step.isPresent() && !steps.contains(step.get())) {
                 steps.add(step.get());
             } else if (step.isEmpty() && node.equals(finding.master())) {
-                left.add(Reason.of(PlanObstacle.COPY_NOT_TOLD, finding.replica()));
+                left.add(Reason.of(FixObstacle.COPY_NOT_TOLD, finding.replica()));
             }
         }
     }

@@ -168,8 +168,7 @@ public record ClusterPicture(
                 && nodes.get(0).slots().isEmpty()
                 && factsOf(nodes.get(0).id()).keys() == 0;
         if (isFresh) {
-            throw new RefusedException(
-                    PlanObstacle.EMPTY_AND_ALONE, nodes.get(0).id());
+            throw new RefusedException(FixObstacle.EMPTY_AND_ALONE, nodes.get(0).id());
         }
     }
 

@@ -43,7 +43,7 @@ public final class ConfigurationPlanner {
     /** @throws RefusedException if the option is a secret; lets callers check that before they read its value */
     public static void requireNoSecret(String option) {
         if (SecretParameters.isSecret(option)) {
-            throw new RefusedException(PlanObstacle.SECRET_SETTING, option, "CONFIG SET");
+            throw new RefusedException(ConfigObstacle.SECRET_SETTING, option, "CONFIG SET");
         }
     }
 }

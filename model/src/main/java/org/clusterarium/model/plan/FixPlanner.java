@@ -39,8 +39,8 @@ public final class FixPlanner {
     /** Stands for the unowned slots while they are distributed. */
     private static final NodeId UNOWNED = new NodeId("0".repeat(NodeId.LENGTH));
 
-    private static final Set<PlanObstacle> KEEPS_SLOTS_LOST =
-            Set.of(PlanObstacle.OWNER_SILENT, PlanObstacle.OWNER_REPLACEABLE, PlanObstacle.HEIR_EMPTIED);
+    private static final Set<ReasonCode> KEEPS_SLOTS_LOST =
+            Set.of(FixObstacle.OWNER_SILENT, FixObstacle.OWNER_REPLACEABLE, FixObstacle.HEIR_EMPTIED);
 
     private final SlotDamage damage;
     private final FixRequest request;
@@ -109,7 +109,7 @@ public final class FixPlanner {
             // leave a single empty node alone: it may just have been started, or have left another cluster
             return new FixPlan(
                     builder().build(),
-                    List.of(Reason.of(PlanObstacle.EMPTY_AND_ALONE, nodes.get(0).id())));
+                    List.of(Reason.of(FixObstacle.EMPTY_AND_ALONE, nodes.get(0).id())));
         }
         SlotSet inQuestion = damage.slotsInQuestion();
         Optional<NodeId> silent = damage.holdings.silent();
@@ -117,7 +117,7 @@ public final class FixPlanner {
             // Repair nothing, because the keys of one master could not be counted.
             // A new owner could lose them, and so could a MEET before the slots are settled.
             return new FixPlan(
-                    builder().build(), List.of(Reason.of(PlanObstacle.KEYS_UNCOUNTED, inQuestion, silent.get())));
+                    builder().build(), List.of(Reason.of(FixObstacle.KEYS_UNCOUNTED, inQuestion, silent.get())));
         }
         List<Reason> cuts = unnoticedFailovers();
         if (!cuts.isEmpty()) {
@@ -189,7 +189,7 @@ public final class FixPlanner {
         new LinkedHashMap<>(slotsByRepair)
                 .forEach((actions, slots) -> refusingSource(actions).ifPresent(source -> {
                     slotsByRepair.remove(actions);
-                    slots.stream().forEach(slot -> leaveUnrepaired(slot, PlanObstacle.AFTER_OUTAGE, source));
+                    slots.stream().forEach(slot -> leaveUnrepaired(slot, FixObstacle.AFTER_OUTAGE, source));
                 }));
     }
 
@@ -309,9 +309,9 @@ public final class FixPlanner {
             NodeId owner = claimants.get(0);
             Optional<NodeId> silent = SlotRepair.unreachableTarget(damage, slot, owner);
             if (silent.filter(this::isReachedByPeers).isPresent()) {
-                leaveUnrepaired(slot, PlanObstacle.SILENT_HERE_ONLY, silent.get());
+                leaveUnrepaired(slot, FixObstacle.SILENT_HERE_ONLY, silent.get());
             } else if (silent.isPresent() && !request.permits(FixOption.GIVE_UP_SLOTS)) {
-                leaveUnrepaired(slot, PlanObstacle.TARGET_SILENT, silent.get());
+                leaveUnrepaired(slot, FixObstacle.TARGET_SILENT, silent.get());
             } else {
                 repair(slot, SlotRepair.ofOwned(damage, slot, owner));
             }
@@ -325,7 +325,7 @@ public final class FixPlanner {
         if (silent.isPresent()) {
             NodeId owner = silent.get().id();
             if (isReachedByPeers(owner)) {
-                leaveUnrepaired(slot, PlanObstacle.SILENT_HERE_ONLY, owner);
+                leaveUnrepaired(slot, FixObstacle.SILENT_HERE_ONLY, owner);
                 return;
             }
             Optional<NodeId> candidate = bestReplica(silent.get());
@@ -340,7 +340,7 @@ public final class FixPlanner {
                 return;
             }
             if (!request.permits(FixOption.GIVE_UP_SLOTS)) {
-                leaveUnrepaired(slot, PlanObstacle.OWNER_SILENT, owner);
+                leaveUnrepaired(slot, FixObstacle.OWNER_SILENT, owner);
                 return;
             }
         }
@@ -355,11 +355,11 @@ public final class FixPlanner {
     private void replace(int slot, ClusterNode lost, NodeId candidate) {
         if (ReplicationCheck.isEmptied(candidate, lost, request.observation())
                 && !request.permits(FixOption.TAKE_OVER)) {
-            leaveUnrepaired(slot, PlanObstacle.HEIR_EMPTIED, lost.id());
+            leaveUnrepaired(slot, FixObstacle.HEIR_EMPTIED, lost.id());
         } else if (mayTakeOver(lost)) {
             promotions.put(lost.id(), candidate);
         } else {
-            leaveUnrepaired(slot, PlanObstacle.OWNER_REPLACEABLE, lost.id());
+            leaveUnrepaired(slot, FixObstacle.OWNER_REPLACEABLE, lost.id());
         }
     }
 
@@ -432,7 +432,7 @@ public final class FixPlanner {
         }
     }
 
-    private void leaveUnrepaired(int slot, PlanObstacle why, NodeId node) {
+    private void leaveUnrepaired(int slot, ReasonCode why, NodeId node) {
         slotsByReason.computeIfAbsent(Reason.of(why, node), key -> new BitSet()).set(slot);
     }
 

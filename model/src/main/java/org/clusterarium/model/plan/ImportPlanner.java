@@ -31,7 +31,7 @@ public final class ImportPlanner {
         boolean isMember = picture.topology().nodes().stream()
                 .anyMatch(node -> node.address().hostAndPort().equals(source.hostAndPort()));
         if (isMember) {
-            throw new RefusedException(PlanObstacle.SOURCE_IS_MEMBER, source.hostAndPort());
+            throw new RefusedException(CopyObstacle.SOURCE_IS_MEMBER, source.hostAndPort());
         }
         PlanBuilder plan = PlanBuilder.of(PlanKind.IMPORT, picture);
         databases.forEach((from, into) -> plan.add(new PlanStep.ImportKeys(source, copy, replace, from, into)));

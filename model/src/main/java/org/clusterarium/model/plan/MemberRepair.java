@@ -59,7 +59,7 @@ final class MemberRepair {
         returned.stream().filter(node -> !node.equals(contact)).forEach(node -> introduce(node, contact));
         MembershipCheck.closedBusPorts(request.observation().views(), merged)
                 .forEach(closed -> left.add(
-                        Reason.of(PlanObstacle.BUS_PORT_CLOSED, closed.node(), Integer.toString(closed.busPort()))));
+                        Reason.of(FixObstacle.BUS_PORT_CLOSED, closed.node(), Integer.toString(closed.busPort()))));
         reunite();
         for (ClusterNode node : merged.nodes()) {
             if (node.isMember() && !returned.contains(node.id())) {
@@ -145,7 +145,7 @@ final class MemberRepair {
         ClusterTopology ownView = views.get(node.id());
         boolean hasNoAddress = node.has(NodeFlag.NOADDR);
         if (ownView != null && views.values().stream().anyMatch(view -> Membership.areRivals(ownView, view))) {
-            left.add(Reason.of(PlanObstacle.IN_ANOTHER_CLUSTER, node.id()));
+            left.add(Reason.of(FixObstacle.IN_ANOTHER_CLUSTER, node.id()));
         } else if (ownView != null && ownView.memberCount() > 1) {
             // One MEET is enough for all nodes that do not know it, because gossip tells the rest.
             // Each node that has lost its address needs its own MEET.
@@ -156,9 +156,9 @@ final class MemberRepair {
                 repairFailed(node, knowledge);
             }
         } else if (ownView == null && !hasNoAddress && !isConsideredDead(node.id(), knowledge.listedBy())) {
-            left.add(Reason.of(PlanObstacle.MEMBER_SILENT, node.id()));
+            left.add(Reason.of(FixObstacle.MEMBER_SILENT, node.id()));
         } else if (!node.slots().isEmpty()) {
-            left.add(Reason.of(PlanObstacle.GHOST_OWNS, node.id()));
+            left.add(Reason.of(FixObstacle.GHOST_OWNS, node.id()));
         } else {
             forget(node, knowledge.listedBy());
         }
@@ -175,7 +175,7 @@ final class MemberRepair {
         if (request.permits(FixOption.FORGET_FAILED)) {
             forget(node, knowledge.listedBy());
         } else {
-            left.add(Reason.of(PlanObstacle.MEMBER_FAILED, node.id()));
+            left.add(Reason.of(FixObstacle.MEMBER_FAILED, node.id()));
         }
     }
 
@@ -195,7 +195,7 @@ final class MemberRepair {
                         .isPresent())
                 .toList();
         if (able.size() < knowing.size()) {
-            left.add(Reason.of(PlanObstacle.GHOST_FOLLOWED, ghost.id()));
+            left.add(Reason.of(FixObstacle.GHOST_FOLLOWED, ghost.id()));
         } else if (!able.isEmpty()) {
             steps.add(new PlanStep.Forget(ghost.id(), able));
         }
@@ -204,7 +204,7 @@ final class MemberRepair {
     private void closeSlots(ClusterNode replica) {
         Optional<NodeId> master = replica.masterId().filter(views::containsKey);
         if (master.isEmpty()) {
-            left.add(Reason.of(PlanObstacle.MASTER_SILENT, replica.id()));
+            left.add(Reason.of(FixObstacle.MASTER_SILENT, replica.id()));
             return;
         }
         SlotSet open = replica.markedSlots();

@@ -68,7 +68,7 @@ public record Plan(
      */
     public Plan withUnreached(List<NodeId> silent) {
         if (isEmpty() && !silent.isEmpty()) {
-            throw new RefusedException(PlanObstacle.ONLY_UNREACHED, silent);
+            throw new RefusedException(ConfigObstacle.ONLY_UNREACHED, silent);
         }
         return new Plan(kind, madeFor, nodes, steps, balance, silent, servers);
     }
@@ -108,7 +108,7 @@ public record Plan(
         for (Sighting server : servers) {
             if (!isStillThere.test(server)) {
                 throw new RefusedException(
-                        PlanObstacle.SERVER_EXCHANGED, server.address().hostAndPort());
+                        Drift.SERVER_EXCHANGED, server.address().hostAndPort());
             }
         }
     }

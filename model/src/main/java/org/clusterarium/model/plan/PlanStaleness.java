@@ -70,18 +70,18 @@ public record PlanStaleness(List<Difference> differences) {
         DeploymentIdentity current = DeploymentIdentity.of(now);
         compareMembers(then, current, differences);
         if (current.epoch() < then.epoch()) {
-            differences.add(difference(true, PlanObstacle.EPOCH_BACK, then.epoch(), current.epoch()));
+            differences.add(difference(true, Drift.EPOCH_BACK, then.epoch(), current.epoch()));
         } else if (current.epoch() > then.epoch()) {
-            differences.add(difference(false, PlanObstacle.EPOCH_ADVANCED, then.epoch(), current.epoch()));
+            differences.add(difference(false, Drift.EPOCH_ADVANCED, then.epoch(), current.epoch()));
         }
         // the views can differ about slots that need a claim, and a poll and a survey may take different ones
         boolean isComparable = plan.steps().stream().noneMatch(PlanStep.ClaimSlots.class::isInstance);
         if (isComparable && current.slotMapHash() != then.slotMapHash()) {
-            differences.add(difference(false, PlanObstacle.SLOTS_CHANGED));
+            differences.add(difference(false, Drift.SLOTS_CHANGED));
         }
     }
 
-    private static Difference difference(boolean blocking, PlanObstacle what, Object... facts) {
+    private static Difference difference(boolean blocking, ReasonCode what, Object... facts) {
         return new Difference(blocking, Reason.of(what, facts));
     }
 
@@ -92,11 +92,11 @@ public record PlanStaleness(List<Difference> differences) {
         Set<NodeId> joined = new TreeSet<>(current.nodes());
         joined.removeAll(new TreeSet<>(then.nodes()));
         if (gone.size() == then.nodes().size() && !gone.isEmpty()) {
-            differences.add(difference(true, PlanObstacle.OTHER_CLUSTER));
+            differences.add(difference(true, Drift.OTHER_CLUSTER));
             return;
         }
-        gone.forEach(node -> differences.add(difference(true, PlanObstacle.NODE_LEFT, node)));
-        joined.forEach(node -> differences.add(difference(false, PlanObstacle.NODE_JOINED, node)));
+        gone.forEach(node -> differences.add(difference(true, Drift.NODE_LEFT, node)));
+        joined.forEach(node -> differences.add(difference(false, Drift.NODE_JOINED, node)));
     }
 
     /**
@@ -142,7 +142,7 @@ public record PlanStaleness(List<Difference> differences) {
         Stream<Difference> refusing = plan.moves().stream()
                 .map(SlotMove::target)
                 .filter(now.refusals()::containsKey)
-                .map(target -> difference(false, PlanObstacle.REFUSES_WRITES_NOW, target));
+                .map(target -> difference(false, Drift.REFUSES_WRITES_NOW, target));
         return new PlanStaleness(
                 Stream.of(differences.stream(), changes, silent, refusing, changedReplicas(plan, then, now))
                         .flatMap(some -> some)
@@ -159,6 +159,6 @@ public record PlanStaleness(List<Difference> differences) {
                 .map(ClusterNode::id)
                 .filter(node -> then.facts().containsKey(node) != now.answers(node))
                 .map(node -> difference(
-                        false, now.answers(node) ? PlanObstacle.LOST_NODE_ANSWERS : PlanObstacle.UNREACHABLE, node));
+                        false, now.answers(node) ? Drift.LOST_NODE_ANSWERS : PlanObstacle.UNREACHABLE, node));
     }
 }

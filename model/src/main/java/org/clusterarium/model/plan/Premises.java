@@ -64,7 +64,7 @@ public final class Premises {
         return plan.nodes().stream()
                 .filter(node -> KINDS.contains(plan.kind()) && node.runId().isPresent())
                 .filter(node -> !List.of("", node.runId().orElseThrow()).contains(runIds.apply(node)))
-                .map(node -> Reason.of(PlanObstacle.RESTARTED_SINCE, node.id()))
+                .map(node -> Reason.of(Drift.RESTARTED_SINCE, node.id()))
                 .toList();
     }
 
@@ -85,7 +85,7 @@ public final class Premises {
                     .orElse(Standing.SILENT);
             planned.standing()
                     .filter(then -> found != Standing.SILENT && found != then)
-                    .map(then -> then == Standing.SILENT ? PlanObstacle.LOST_NODE_ANSWERS : PlanObstacle.ROLE_CHANGED)
+                    .map(then -> then == Standing.SILENT ? Drift.LOST_NODE_ANSWERS : Drift.ROLE_CHANGED)
                     .ifPresent(what -> reasons.add(Reason.of(what, planned.id())));
         }
         return reasons;
@@ -99,7 +99,7 @@ public final class Premises {
                         : now
                                 .node(master)
                                 .filter(ClusterNode::isReplica)
-                                .map(replica -> Reason.of(PlanObstacle.ROLE_CHANGED, master))
+                                .map(replica -> Reason.of(Drift.ROLE_CHANGED, master))
                                 .stream())
                 .toList();
     }
@@ -114,9 +114,7 @@ public final class Premises {
                 .filter(master -> answers.test(master.id())
                         && !master.markedSlots().and(repaired).isEmpty())
                 .map(master -> Reason.of(
-                        PlanObstacle.OPENED_SINCE,
-                        master.id(),
-                        master.markedSlots().and(repaired)))
+                        Drift.OPENED_SINCE, master.id(), master.markedSlots().and(repaired)))
                 .toList();
     }
 
@@ -133,7 +131,7 @@ public final class Premises {
                         .node(master.id())
                         .map(before -> before.markedSlots().and(repaired).minus(master.markedSlots()))
                         .filter(closed -> !closed.isEmpty())
-                        .map(closed -> Reason.of(PlanObstacle.CLOSED_SINCE, master.id(), closed))
+                        .map(closed -> Reason.of(Drift.CLOSED_SINCE, master.id(), closed))
                         .stream())
                 .toList();
     }
@@ -154,7 +152,7 @@ public final class Premises {
                         ? then.topology().node(it.node()).stream()
                         : Stream.empty())
                 .filter(node -> node.isMaster() && then.factsOf(node.id()).keys() == 0 && hasKeys.test(node.id()))
-                .map(node -> Reason.of(PlanObstacle.KEYS_SINCE, node.id()))
+                .map(node -> Reason.of(Drift.KEYS_SINCE, node.id()))
                 .toList();
     }
 
@@ -168,7 +166,7 @@ public final class Premises {
                         ? Stream.of(it.master())
                         : Stream.empty())
                 .filter(master -> then.factsOf(master).keys() > 0 && answers.test(master) && !hasKeys.test(master))
-                .map(master -> Reason.of(PlanObstacle.EMPTIED_SINCE, master))
+                .map(master -> Reason.of(Drift.EMPTIED_SINCE, master))
                 .toList();
     }
 

@@ -25,14 +25,14 @@ public record Reason(ReasonCode what, List<Object> facts) {
 
     /** Creates a reason from a node's unexpected reply, or from the error if it did not answer. */
     public static Reason fromReply(NodeReply reply) {
-        return of(reply.answered() ? PlanObstacle.SAID : PlanObstacle.NO_REPLY, reply.complaint());
+        return of(reply.answered() ? StepObstacle.SAID : StepObstacle.NO_REPLY, reply.complaint());
     }
 
     /** Creates a reason from an exception: its own reason if it is a refusal, otherwise its message. */
     public static Reason of(Throwable failure) {
         return Failures.cause(failure) instanceof RefusedException refused
                 ? refused.reason()
-                : of(PlanObstacle.SAID, Failures.message(failure));
+                : of(StepObstacle.SAID, Failures.message(failure));
     }
 
     /** The sentence in English, without a full stop, ids of nodes in full. */
@@ -68,7 +68,7 @@ public record Reason(ReasonCode what, List<Object> facts) {
 
     /** Returns the last fact of a reason about keys: an example key if one is known, otherwise an empty text. */
     public static Object oneIs(Optional<byte[]> key) {
-        return key.<Object>map(name -> of(PlanObstacle.ONE_IS, KeyName.of(name)))
+        return key.<Object>map(name -> of(StepObstacle.ONE_IS, KeyName.of(name)))
                 .orElse("");
     }
 }

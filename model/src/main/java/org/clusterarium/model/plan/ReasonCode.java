@@ -4,7 +4,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The code of a {@link Reason}. Each subject has an enum. Journals and JSON answers have only the name, so no two codes may share one. */
-public sealed interface ReasonCode permits PlanObstacle, MoveObstacle, AtomicObstacle, LockObstacle {
+public sealed interface ReasonCode
+        permits PlanObstacle,
+                CheckResult,
+                CopyObstacle,
+                SentinelObstacle,
+                ConfigObstacle,
+                FixObstacle,
+                Drift,
+                Leftover,
+                StepObstacle,
+                MoveObstacle,
+                AtomicObstacle,
+                LockObstacle {
     String name();
 
     /** The English template, with placeholders such as {@code {0}}. */

@@ -152,7 +152,7 @@ public final class RemoveNodePlanner {
                         .orElseThrow()
                         .sentinel()
                         .address();
-                throw new RefusedException(PlanObstacle.SENTINEL_LEADS, node.id(), sentinel.host());
+                throw new RefusedException(SentinelObstacle.SENTINEL_LEADS, node.id(), sentinel.host());
             }
             if (shutdown) {
                 plan.add(new PlanStep.Shutdown(node.id()));

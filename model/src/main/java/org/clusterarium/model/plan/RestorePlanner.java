@@ -33,7 +33,7 @@ public final class RestorePlanner {
         for (ClusterNode master : picture.usableMasters()) {
             requireFit(master, picture.factsOf(master.id()), content);
             if (content.databases() > databases) {
-                throw new RefusedException(PlanObstacle.RESTORE_DATABASES, master.id(), content.databases() - 1);
+                throw new RefusedException(CopyObstacle.RESTORE_DATABASES, master.id(), content.databases() - 1);
             }
             requireReadable(picture, master.id(), facts, withoutModules);
             // Check the replicas too. A replica drops a key that it cannot read, and keeps its link up.
@@ -58,24 +58,24 @@ public final class RestorePlanner {
         facts.content().versions().forEach((needed, some) -> {
             if (!formats.reads(needed)) {
                 throw new RefusedException(
-                        PlanObstacle.RESTORE_TOO_NEW, node, version, some.count(), needed, some.example());
+                        CopyObstacle.RESTORE_TOO_NEW, node, version, some.count(), needed, some.example());
             }
         });
         List<String> unread = facts.content().modulesWithout(reader.moduleTypes());
         if (!unread.isEmpty() && !withoutModules) {
-            throw new RefusedException(PlanObstacle.RESTORE_MODULES, unread, node);
+            throw new RefusedException(CopyObstacle.RESTORE_MODULES, unread, node);
         }
     }
 
     private static void requireFit(ClusterNode master, ServerState facts, BackupContent content) {
         if (facts.keys() > 0) {
-            throw new RefusedException(PlanObstacle.RESTORE_NOT_EMPTY, master.id(), facts.keys());
+            throw new RefusedException(CopyObstacle.RESTORE_NOT_EMPTY, master.id(), facts.keys());
         }
         long wanted = content.memoryOf(master.slots());
         long room = facts.maxMemoryBytes() - facts.usedMemoryBytes();
         if (facts.maxMemoryBytes() > 0 && wanted > room) {
             throw new RefusedException(
-                    PlanObstacle.RESTORE_NO_ROOM,
+                    CopyObstacle.RESTORE_NO_ROOM,
                     master.id(),
                     Math.max(0, room / MEGABYTE),
                     (wanted + MEGABYTE - 1) / MEGABYTE);

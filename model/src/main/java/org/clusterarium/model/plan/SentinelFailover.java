@@ -58,7 +58,7 @@ final class SentinelFailover {
                         .allMatch(one -> one.master().instance().isUsable()))
                 .flatMap(reports::listedTwice)
                 .ifPresent(both -> {
-                    throw new RefusedException(PlanObstacle.LISTED_TWICE, both.getFirst(), both.getLast());
+                    throw new RefusedException(SentinelObstacle.LISTED_TWICE, both.getFirst(), both.getLast());
                 });
         return name.flatMap(known -> reports.leading(known)
                 .map(opinion -> new SentinelFailover(picture.watching(), known, former.id(), opinion.master())));
@@ -66,7 +66,7 @@ final class SentinelFailover {
 
     static void requireOneName(SentinelReports reports, String name, NodeAddress server) {
         reports.otherName(name, server).ifPresent(other -> {
-            throw new RefusedException(PlanObstacle.WATCHED_TWICE, name, other);
+            throw new RefusedException(SentinelObstacle.WATCHED_TWICE, name, other);
         });
     }
 
@@ -77,7 +77,7 @@ final class SentinelFailover {
     void requireKnown(NodeId replica) {
         if (watching.reports().opinions(name).stream()
                 .allMatch(one -> one.master().replicas().isEmpty())) {
-            throw new RefusedException(PlanObstacle.REPLICAS_FORGOTTEN, replica, former);
+            throw new RefusedException(SentinelObstacle.REPLICAS_FORGOTTEN, replica, former);
         }
     }
 

@@ -41,7 +41,7 @@ public final class SentinelPlanner {
         this.reports = picture.watching().reports();
         this.plan = PlanBuilder.of(kind, picture);
         if (reports.answering().isEmpty()) {
-            throw new RefusedException(PlanObstacle.NO_SENTINEL);
+            throw new RefusedException(SentinelObstacle.NO_SENTINEL);
         }
     }
 
@@ -74,7 +74,7 @@ public final class SentinelPlanner {
             boolean isCalm = one.master().instance().state() == DownState.UP
                     && one.master().failoverState().isEmpty();
             if (!isCalm) {
-                throw new RefusedException(PlanObstacle.NO_RESET_NOW, name);
+                throw new RefusedException(SentinelObstacle.NO_RESET_NOW, name);
             }
             int replicas = (int) one.master().promotableReplicas().stream()
                     .filter(stays)
@@ -117,7 +117,7 @@ public final class SentinelPlanner {
                 .filter(master -> picture.facts().containsKey(master.id()))
                 .toList();
         if (masters.size() != 1) {
-            throw new RefusedException(PlanObstacle.NO_MASTER_TO_WATCH, masters.size());
+            throw new RefusedException(SentinelObstacle.NO_MASTER_TO_WATCH, masters.size());
         }
         return masters.getFirst().address();
     }
@@ -143,7 +143,7 @@ public final class SentinelPlanner {
      */
     public static Plan retire(ClusterPicture picture, SentinelReport leaving) {
         if (!leaving.answers()) {
-            throw new RefusedException(PlanObstacle.LEAVING_SENTINEL_SILENT);
+            throw new RefusedException(SentinelObstacle.LEAVING_SENTINEL_SILENT);
         }
         SentinelPlanner planner = new SentinelPlanner(picture, PlanKind.REMOVE_NODE);
         // the others still count one that has stopped watching
@@ -159,7 +159,7 @@ public final class SentinelPlanner {
                     .toList();
 
             if (others.isEmpty()) {
-                throw new RefusedException(PlanObstacle.LAST_SENTINEL, master.name());
+                throw new RefusedException(SentinelObstacle.LAST_SENTINEL, master.name());
             }
             others.forEach(other -> planner.limitQuorum(other, others.size()));
             planner.plan.add(SentinelStep.Remove.of(master, leaving.address()));
@@ -222,7 +222,7 @@ public final class SentinelPlanner {
         SentinelPlanner planner = new SentinelPlanner(picture);
         List<NodeAddress> all = planner.reports.answering();
         if (quorum < 1 || quorum > all.size()) {
-            throw new RefusedException(PlanObstacle.BAD_QUORUM, all.size(), quorum);
+            throw new RefusedException(SentinelObstacle.BAD_QUORUM, all.size(), quorum);
         }
         SentinelFailover.requireOneName(planner.reports, name, master);
         for (SentinelReport one : planner.reports.all()) {
@@ -258,7 +258,7 @@ public final class SentinelPlanner {
         NodeAddress address = picture.usableMaster(master).address();
         SentinelFailover.requireOneName(planner.reports, name, address);
         if (planner.opinions(name).stream().anyMatch(one -> one.master().hasChosenReplica())) {
-            throw new RefusedException(PlanObstacle.SENTINELS_FAIL_OVER, name);
+            throw new RefusedException(SentinelObstacle.SENTINELS_FAIL_OVER, name);
         }
         List<SentinelReports.Opinion> others = planner.opinions(name).stream()
                 .filter(one -> !AddressId.of(one.master().instance().address()).equals(master))
@@ -284,7 +284,7 @@ public final class SentinelPlanner {
         if (!IpText.isAddress(master.host())
                 && one.master().servers().stream().map(NodeAddress::host).allMatch(IpText::isAddress)) {
             throw new RefusedException(
-                    PlanObstacle.SENTINEL_USES_IP, one.sentinel().address().hostAndPort(), master.host());
+                    SentinelObstacle.SENTINEL_USES_IP, one.sentinel().address().hostAndPort(), master.host());
         }
     }
 
@@ -308,12 +308,12 @@ public final class SentinelPlanner {
      */
     public static Plan set(ClusterPicture picture, String name, String option, String value) {
         if (option.equalsIgnoreCase(PASSWORD)) {
-            throw new RefusedException(PlanObstacle.SECRET_SETTING, option, "SENTINEL SET");
+            throw new RefusedException(ConfigObstacle.SECRET_SETTING, option, "SENTINEL SET");
         }
         SentinelPlanner planner = new SentinelPlanner(picture);
         int all = planner.reports.all().size();
         if (quorumOf(option, value) > all) {
-            throw new RefusedException(PlanObstacle.BAD_QUORUM, all, value);
+            throw new RefusedException(SentinelObstacle.BAD_QUORUM, all, value);
         }
         for (SentinelReports.Opinion one : planner.opinions(name)) {
             String before = one.master().settings().byOption().getOrDefault(option, "");
@@ -355,7 +355,7 @@ public final class SentinelPlanner {
     private List<SentinelReports.Opinion> opinions(String name) {
         List<SentinelReports.Opinion> opinions = reports.opinions(name);
         if (opinions.isEmpty()) {
-            throw new RefusedException(PlanObstacle.NOT_WATCHED, name, String.join(", ", reports.masterNames()));
+            throw new RefusedException(SentinelObstacle.NOT_WATCHED, name, String.join(", ", reports.masterNames()));
         }
         return opinions;
     }

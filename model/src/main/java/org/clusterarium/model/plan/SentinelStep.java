@@ -63,8 +63,7 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
 
         /** The warning for an operation that has stopped before it restored the priority. */
         public Reason warning() {
-            return Reason.of(
-                    PlanObstacle.STILL_PREFERRED, replica, Integer.toString(priority), Integer.toString(before));
+            return Reason.of(Leftover.STILL_PREFERRED, replica, Integer.toString(priority), Integer.toString(before));
         }
 
         Prefer reversed() {

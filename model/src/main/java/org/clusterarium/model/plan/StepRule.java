@@ -55,16 +55,16 @@ public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanne
     /** Requires that the source or the target owns the slots. The target may have them already, from an earlier attempt or a manual move. */
     static Precondition ownedByEither(SlotMove move) {
         return now -> violation(
-                PlanObstacle.SLOTS_ELSEWHERE,
+                Drift.SLOTS_ELSEWHERE,
                 move.slots().minus(now.slotsOf(move.source())).minus(now.slotsOf(move.target())),
                 move.source());
     }
 
     static Precondition unowned(SlotSet slots) {
-        return now -> violation(PlanObstacle.SLOTS_OWNED, slots.and(now.assignedSlots()));
+        return now -> violation(Drift.SLOTS_OWNED, slots.and(now.assignedSlots()));
     }
 
-    private static Optional<Reason> violation(PlanObstacle obstacle, SlotSet slots, Object... facts) {
+    private static Optional<Reason> violation(ReasonCode obstacle, SlotSet slots, Object... facts) {
         List<Object> all = new ArrayList<>(List.of(slots));
         all.addAll(List.of(facts));
         return slots.isEmpty() ? Optional.empty() : Optional.of(Reason.of(obstacle, all.toArray()));
@@ -73,7 +73,7 @@ public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanne
     static Precondition withoutSlots(NodeId node) {
         return now -> {
             SlotSet slots = now.slotsOf(node);
-            return slots.isEmpty() ? Optional.empty() : Optional.of(Reason.of(PlanObstacle.OWNS_BY_NOW, node, slots));
+            return slots.isEmpty() ? Optional.empty() : Optional.of(Reason.of(Drift.OWNS_BY_NOW, node, slots));
         };
     }
 
@@ -82,7 +82,7 @@ public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanne
                         .filter(known -> known.isMaster() && known.isUsable())
                         .isPresent()
                 ? Optional.empty()
-                : Optional.of(Reason.of(PlanObstacle.MASTER_GONE, node));
+                : Optional.of(Reason.of(Drift.MASTER_GONE, node));
     }
 
     /** Outside a cluster, requires that a replica has not taken its master's place. A server that has only stopped following passes. */
@@ -91,13 +91,13 @@ public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanne
                 .filter(ClusterNode::isMaster)
                 .filter(promoted -> !now.replicasOf(replica).isEmpty()
                         || usableMaster(master).violation(now).isPresent())
-                .map(promoted -> Reason.of(PlanObstacle.ROLE_CHANGED, replica));
+                .map(promoted -> Reason.of(Drift.ROLE_CHANGED, replica));
     }
 
     static Precondition replicaOf(NodeId replica, NodeId master) {
         return now -> now.follows(replica, master)
                 ? Optional.empty()
-                : Optional.of(Reason.of(PlanObstacle.REPLICA_GONE, replica, master));
+                : Optional.of(Reason.of(Drift.REPLICA_GONE, replica, master));
     }
 
     /** Outside a cluster, also accepts a chain. It does not ask that the replicas between have failed, because polls do not flag them. */

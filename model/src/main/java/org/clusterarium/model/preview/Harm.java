@@ -1,9 +1,11 @@
 package org.clusterarium.model.preview;
 
 import java.util.Optional;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -28,10 +30,10 @@ public enum Harm {
                 switch (refusal.what()) {
                     case PlanObstacle.TARGET_EVICTS,
                             PlanObstacle.TARGET_FILLS,
-                            PlanObstacle.IMPORT_EVICTS,
+                            CopyObstacle.IMPORT_EVICTS,
                             PlanObstacle.MEMORY_UNKNOWN -> EVICT;
                     case PlanObstacle.KEY_STALLS -> BIG_KEYS;
-                    case PlanObstacle.SERVER_FORGOTTEN, PlanObstacle.SERVERS_UNLISTED -> FORGET_SERVERS;
+                    case SentinelObstacle.SERVER_FORGOTTEN, SentinelObstacle.SERVERS_UNLISTED -> FORGET_SERVERS;
                     default -> null;
                 });
     }

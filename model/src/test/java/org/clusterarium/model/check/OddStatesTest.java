@@ -17,11 +17,11 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.Clusters;
+import org.clusterarium.model.plan.FixObstacle;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.text.WireNames;
@@ -335,7 +335,7 @@ class OddStatesTest {
         ClusterObservation emptied = withKeys(replaced, 0);
         assertThat(HealthCheck.check(emptied)).contains(new ReplicationFinding.ReplicaEmptied(id(3), id(0)));
         assertThat(fix(emptied).plan().steps()).isEmpty();
-        assertThat(fix(emptied).left()).extracting(Reason::what).contains(PlanObstacle.HEIR_EMPTIED);
+        assertThat(fix(emptied).left()).extracting(Reason::what).contains(FixObstacle.HEIR_EMPTIED);
         assertThat(fix(emptied, FixOption.TAKE_OVER).plan().steps())
                 .hasAtLeastOneElementOfType(PlanStep.Failover.class);
         assertThat(fix(withKeys(replaced, 100)).plan().steps()).hasAtLeastOneElementOfType(PlanStep.Failover.class);
@@ -363,7 +363,7 @@ class OddStatesTest {
         views.add(new NodeView(id(4), HEALTHY));
         assertThat(check(views)).containsExactly(new MembershipFinding.BusPortClosed(id(4), 1234));
         assertThat(fix(ClusterObservation.of(views)).left())
-                .containsExactly(Reason.of(PlanObstacle.BUS_PORT_CLOSED, id(4), "1234"));
+                .containsExactly(Reason.of(FixObstacle.BUS_PORT_CLOSED, id(4), "1234"));
 
         views = new ArrayList<>(views(HEALTHY, Set.of(id(0))));
         views.add(new NodeView(id(0), seen));

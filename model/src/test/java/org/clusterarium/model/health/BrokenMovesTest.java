@@ -13,10 +13,10 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -85,7 +85,7 @@ class BrokenMovesTest {
         moves.noteEnd(begun.after(new OperationEvent.Stopped(0)), cluster);
         assertThat(moves.isCountDue(DeploymentSnapshot.EMPTY)).isFalse();
 
-        moves.noteEnd(begun.after(new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY"))), cluster);
+        moves.noteEnd(begun.after(new OperationEvent.Failed(0, Reason.of(StepObstacle.SAID, "BUSYKEY"))), cluster);
         assertThat(moves.isCountDue(DeploymentSnapshot.EMPTY)).isTrue();
     }
 }

@@ -11,6 +11,7 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Membership.GapKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
@@ -41,7 +42,7 @@ class AgreementTest {
         all.add(NEW);
         Agreement agreement = Agreement.of(views, all, List.of());
         Reason why = agreement.missing().orElseThrow();
-        assertThat(why.what()).isEqualTo(PlanObstacle.NOT_ACCEPTED);
+        assertThat(why.what()).isEqualTo(StepObstacle.NOT_ACCEPTED);
         assertThat(why.facts().get(0)).isEqualTo(NEW);
         assertThat(agreement.isHopeless()).isFalse();
         assertThat(agreement.strangers()).singleElement().satisfies(gap -> {
@@ -70,7 +71,7 @@ class AgreementTest {
     @Test
     void aDeadOwnerIsWaitedForOnlyWhileAReplicaCanTakeItsPlace() {
         Agreement withHeir = Agreement.of(silent(Sample.M1, NodeFlag.FAIL), EVERYBODY, List.of());
-        assertThat(withHeir.missing()).contains(Reason.of(PlanObstacle.OWNER_DEAD, Sample.M1));
+        assertThat(withHeir.missing()).contains(Reason.of(StepObstacle.OWNER_DEAD, Sample.M1));
         assertThat(withHeir.isHopeless()).isFalse();
         List<NodeView> alone = silent(Sample.M1, NodeFlag.FAIL).stream()
                 .filter(view -> !view.observer().equals(Sample.R1))
@@ -104,7 +105,7 @@ class AgreementTest {
         living.remove(Sample.M1);
         living.add(NEW);
         assertThat(Agreement.of(views, living, List.of()).missing())
-                .contains(Reason.of(PlanObstacle.OWNER_DEAD, Sample.M1));
+                .contains(Reason.of(StepObstacle.OWNER_DEAD, Sample.M1));
     }
 
     @Test
@@ -114,7 +115,7 @@ class AgreementTest {
         assertThat(Agreement.of(views(OLD, List.of(Sample.R3)), others, List.of(Sample.R3))
                         .missing()
                         .map(Reason::what))
-                .contains(PlanObstacle.LEARNT_AGAIN);
+                .contains(StepObstacle.LEARNT_AGAIN);
     }
 
     @Test
@@ -129,7 +130,7 @@ class AgreementTest {
                                         ? node.withSlots(SlotSet.ofSlots(List.of(1)))
                                         : node)
                                 .toList())));
-        assertThat(Agreement.of(views, EVERYBODY, List.of()).missing()).contains(Reason.of(PlanObstacle.OWNERS_DIFFER));
+        assertThat(Agreement.of(views, EVERYBODY, List.of()).missing()).contains(Reason.of(StepObstacle.OWNERS_DIFFER));
     }
 
     private static List<NodeView> silent(NodeId node, NodeFlag flag) {

@@ -27,16 +27,17 @@ import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RebalancePlanner;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.plan.UndoPlanner;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.ClusterNode;
@@ -48,7 +49,7 @@ import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 
 class OperationTest {
-    private static final Reason FULL = Reason.of(PlanObstacle.SAID, "OOM target full");
+    private static final Reason FULL = Reason.of(StepObstacle.SAID, "OOM target full");
     private static final ClusterTopology BEFORE = Clusters.fresh(3, 1, 1);
     private static final MoveConcurrency RUNNER = new MoveConcurrency(4, 16);
 
@@ -242,7 +243,7 @@ class OperationTest {
                 RecoveryAdvisor.advise(dead, views(Clusters.failed(Projection.after(BEFORE, failover), id(1))));
         SlotSet begun = SlotSet.of(new SlotRange(0, 2));
         assertThat(recovery.rollBack().steps()).containsExactly(new PlanStep.MoveKeys(id(5), id(0), begun));
-        assertThat(recovery.left()).extracting(Reason::what).containsExactly(PlanObstacle.KEYS_LEFT);
+        assertThat(recovery.left()).extracting(Reason::what).containsExactly(Leftover.KEYS_LEFT);
         assertThat(RecoveryAdvisor.advise(dead, views(BEFORE)).rollBack().steps())
                 .as("masters that never ceased to be masters know their marks")
                 .isEmpty();
@@ -266,7 +267,7 @@ class OperationTest {
             OperationState failed = OperationState.of(Operation.prepare("refused", plan, BEFORE, 6))
                     .after(new OperationEvent.Begun(0))
                     .after(new OperationEvent.Failed(
-                            0, Reason.of(PlanObstacle.SAID, "ERR Target instance replied with error: " + refusal)));
+                            0, Reason.of(StepObstacle.SAID, "ERR Target instance replied with error: " + refusal)));
             assertThat(RecoveryAdvisor.advise(failed, views(now)).rollBack().steps())
                     .as(refusal)
                     .startsWith(new PlanStep.CloseSlots(id(0), SlotSet.of(new SlotRange(2, 2))))
@@ -371,7 +372,7 @@ class OperationTest {
             int step = underWay.get(random.nextInt(underWay.size())).number();
             return dice < 12
                     ? new OperationEvent.Failed(
-                            step, Reason.of(PlanObstacle.SAID, "a reason with\nline ends % and more"))
+                            step, Reason.of(StepObstacle.SAID, "a reason with\nline ends % and more"))
                     : dice < 20 ? new OperationEvent.Stopped(step) : new OperationEvent.Done(step);
         }
         return ready.isEmpty()

@@ -9,18 +9,22 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.Clusters;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
@@ -77,7 +81,7 @@ class ReplicaRecoveryTest {
 
         Recovery recovery = RecoveryAdvisor.advise(crashed, views(BEFORE, 0, 1, 2, 3, 4, 5));
 
-        assertThat(recovery.left()).containsExactly(Reason.of(PlanObstacle.STILL_PINNED, id(3)));
+        assertThat(recovery.left()).containsExactly(Reason.of(Leftover.STILL_PINNED, id(3)));
         assertThat(recovery.preparation())
                 .containsExactly(new PlanStep.Configure(id(3), RolePin.SETTING, "yes", "no", false, false))
                 .isEqualTo(recovery.rollBack().steps());
@@ -109,7 +113,7 @@ class ReplicaRecoveryTest {
     void aRollbackLiftsTheBlockAfterTheSync() {
         Recovery recovery = RecoveryAdvisor.advise(after(1, MOVE, BEFORE), views(SYNCING, 0, 1, 2, 3, 4, 5));
 
-        assertThat(recovery.left()).extracting(Reason::what).containsExactly(PlanObstacle.STILL_NO_FAILOVER);
+        assertThat(recovery.left()).extracting(Reason::what).containsExactly(Leftover.STILL_NO_FAILOVER);
         assertThat(recovery.rollBack().steps())
                 .containsExactly(
                         new PlanStep.Replicate(id(3), id(0)),
@@ -132,7 +136,7 @@ class ReplicaRecoveryTest {
         ClusterTopology failedOver = Projection.after(
                 SYNCING, plan(PlanKind.FAILOVER, new PlanStep.Failover(id(4), id(1), FailoverMode.ORDERLY)));
 
-        assertThat(doubtsOfTheWait(migrated)).containsExactly(Reason.of(PlanObstacle.REPLICA_GONE, id(3), id(1)));
+        assertThat(doubtsOfTheWait(migrated)).containsExactly(Reason.of(Drift.REPLICA_GONE, id(3), id(1)));
         assertThat(doubtsOfTheWait(failedOver)).isEmpty();
         assertThat(doubtsOfTheWait(SYNCING)).isEmpty();
     }
@@ -140,13 +144,12 @@ class ReplicaRecoveryTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void aSuccessorFromAnotherShardLeavesAMoveUnverified(int dead) {
-        assertThat(doubtsOfTheMove(dead, 5))
-                .containsExactly(Reason.of(PlanObstacle.FOREIGN_SUCCESSOR, id(5), id(dead)));
+        assertThat(doubtsOfTheMove(dead, 5)).containsExactly(Reason.of(CheckResult.FOREIGN_SUCCESSOR, id(5), id(dead)));
     }
 
     @Test
     void aReplacedSourceLeavesAMoveUnverified() {
-        assertThat(doubtsOfTheMove(0, 3)).containsExactly(Reason.of(PlanObstacle.SOURCE_REPLACED, id(3), id(0)));
+        assertThat(doubtsOfTheMove(0, 3)).containsExactly(Reason.of(CheckResult.SOURCE_REPLACED, id(3), id(0)));
         assertThat(doubtsOfTheMove(1, 4))
                 .as("the checks of the moved keys judge a new target")
                 .isEmpty();
@@ -163,7 +166,7 @@ class ReplicaRecoveryTest {
                         .steps()
                         .getFirst()
                         .doubts(BEFORE, failed))
-                .containsExactly(Reason.of(PlanObstacle.FAILED_IN_HANDOVER, id(1)));
+                .containsExactly(Reason.of(CheckResult.FAILED_IN_HANDOVER, id(1)));
         assertThat(RecoveryAdvisor.advise(begun, views(swapped, 0, 1, 2, 4))
                         .steps()
                         .getFirst()
@@ -203,8 +206,7 @@ class ReplicaRecoveryTest {
 
         assertThat(recovery.rollBack().steps()).containsExactly(moveOf(1, 0, SlotSet.of(new SlotRange(5, 9))));
         assertThat(recovery.irreversible()).containsExactly(moveOf(2, 0, taken));
-        assertThat(recovery.incompleteness(after(1, move, BEFORE)))
-                .contains(Reason.of(PlanObstacle.UNDONE_IN_PART, 1L));
+        assertThat(recovery.incompleteness(after(1, move, BEFORE))).contains(Reason.of(Leftover.UNDONE_IN_PART, 1L));
     }
 
     @Test
@@ -216,7 +218,7 @@ class ReplicaRecoveryTest {
         ClusterTopology now = Projection.after(BEFORE, plan(PlanKind.RESHARD, moveOf(0, 1, moved)));
 
         assertThat(RecoveryAdvisor.advise(paused, views(now, 0, 2)).left())
-                .containsExactly(Reason.of(PlanObstacle.MAY_BE_HALF_MOVED, id(1), moved));
+                .containsExactly(Reason.of(Leftover.MAY_BE_HALF_MOVED, id(1), moved));
     }
 
     private static PlanStep moveOf(int source, int target, SlotSet slots) {
@@ -235,7 +237,7 @@ class ReplicaRecoveryTest {
     void aForgottenReplicaOfADeadMasterNeedsNoReset() {
         Recovery recovery = RecoveryAdvisor.advise(after(1, REMOVAL, BEFORE), views(FORGOTTEN, 1, 2, 4, 5));
 
-        assertThat(recovery.left()).extracting(Reason::what).containsExactly(PlanObstacle.FORGOTTEN_COPY);
+        assertThat(recovery.left()).extracting(Reason::what).containsExactly(Leftover.FORGOTTEN_COPY);
         assertThat(recovery.rollBack().steps()).isEmpty();
     }
 
@@ -245,7 +247,7 @@ class ReplicaRecoveryTest {
 
         assertThat(RecoveryAdvisor.advise(after(0, REMOVAL, BEFORE), views).left())
                 .extracting(Reason::what)
-                .containsExactly(PlanObstacle.HALF_FORGOTTEN);
+                .containsExactly(Leftover.HALF_FORGOTTEN);
         assertThat(RecoveryAdvisor.advise(after(0, REMOVAL, BEFORE), views(BEFORE, 0, 1))
                         .left())
                 .isEmpty();
@@ -255,7 +257,7 @@ class ReplicaRecoveryTest {
     void aFailoverThatHasLeftNoMasterIsNotRolledBackInSilence() {
         Recovery recovery = killedDuring(new PlanStep.Failover(id(3), id(0), FailoverMode.ORDERLY), true, false);
 
-        assertThat(recovery.left()).containsExactly(Reason.of(PlanObstacle.STEPPED_DOWN, id(0)));
+        assertThat(recovery.left()).containsExactly(Reason.of(StepObstacle.STEPPED_DOWN, id(0)));
         assertThatThrownBy(recovery::requireRollBack).hasMessageContaining("REPLICAOF NO ONE");
     }
 
@@ -263,7 +265,7 @@ class ReplicaRecoveryTest {
     void onlyAPersonChoosesBetweenTwoMastersWithoutSentinels() {
         Recovery recovery = killedDuring(new PlanStep.Failover(id(3), id(0), FailoverMode.ORDERLY), false, true);
 
-        Reason twoMasters = Reason.of(PlanObstacle.TWO_MASTERS, id(0), id(3));
+        Reason twoMasters = Reason.of(Leftover.TWO_MASTERS, id(0), id(3));
         assertThat(recovery.left()).containsExactly(twoMasters);
         assertThat(recovery.steps().getFirst().reason()).contains(twoMasters);
         assertThatThrownBy(recovery::requireRollBack).hasMessageContaining("both masters");
@@ -290,7 +292,7 @@ class ReplicaRecoveryTest {
 
         assertThat(RecoveryAdvisor.advise(after(0, restore, BEFORE), views(BEFORE, 0, 1))
                         .left())
-                .containsExactly(Reason.of(PlanObstacle.KEYS_IN_PART));
+                .containsExactly(Reason.of(CopyObstacle.KEYS_IN_PART));
     }
 
     @Test
@@ -301,7 +303,7 @@ class ReplicaRecoveryTest {
         assertThat(killedDuring(failover, false, false).left()).isEmpty();
 
         Recovery twoMasters = killedDuring(failover, false, true);
-        assertThat(twoMasters.left()).containsExactly(Reason.of(PlanObstacle.WRITES_NOT_PAUSED, id(0)));
+        assertThat(twoMasters.left()).containsExactly(Reason.of(CheckResult.WRITES_NOT_PAUSED, id(0)));
         assertThat(twoMasters.irreversible()).containsExactly(failover);
 
         assertThat(killedDuring(failover, true, true).rollBack().steps())

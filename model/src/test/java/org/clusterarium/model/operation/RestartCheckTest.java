@@ -9,6 +9,7 @@ import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReasonCode;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 
@@ -48,17 +49,17 @@ class RestartCheckTest {
     @Test
     void aServerThatWasNotRestartedIsNamed() {
         Noted same = new Noted(FIRST, true, "run1", "redis 8.0.6", 2_000, RestartCheck.text(SETTINGS));
-        assertThat(found(same, "", false)).containsExactly(PlanObstacle.NOT_RESTARTED);
+        assertThat(found(same, "", false)).containsExactly(StepObstacle.NOT_RESTARTED);
     }
 
     @Test
     void theWantedVersionIsThatOfThePlanOrOfTheFirstServerThatCameBackWithAnother() {
         Noted old = now(SECOND, "redis 8.0.6", "maxmemory", "0");
-        assertThat(found(old, "8.6", false)).containsExactly(PlanObstacle.OTHER_VERSION);
+        assertThat(found(old, "8.6", false)).containsExactly(StepObstacle.OTHER_VERSION);
         assertThat(found(now(SECOND, "redis 8.60.1", "maxmemory", "0"), "8.6", false))
-                .containsExactly(PlanObstacle.OTHER_VERSION);
+                .containsExactly(StepObstacle.OTHER_VERSION);
         notes.add(now(FIRST, "redis 8.6.3", "maxmemory", "0"));
-        assertThat(found(old, "", false)).contains(PlanObstacle.OTHER_VERSION);
+        assertThat(found(old, "", false)).contains(StepObstacle.OTHER_VERSION);
         assertThat(found(now(SECOND, "redis 8.6.3", "maxmemory", "0"), "", false))
                 .isEmpty();
     }
@@ -67,7 +68,7 @@ class RestartCheckTest {
     void aServerThatCannotReadTheDataOfTheOthersIsNamed() {
         notes.add(now(FIRST, "redis 8.6.3", "maxmemory", "0"));
         assertThat(found(now(SECOND, "redis 7.0.15", "maxmemory", "0"), "", false))
-                .containsExactly(PlanObstacle.DATA_TOO_NEW, PlanObstacle.OTHER_VERSION);
+                .containsExactly(PlanObstacle.DATA_TOO_NEW, StepObstacle.OTHER_VERSION);
     }
 
     @Test
@@ -75,20 +76,20 @@ class RestartCheckTest {
         Noted changed = now(FIRST, "redis 8.0.6", "maxmemory", "1048576");
         assertThat(new RestartCheck(notes, "").differences(changed, false))
                 .containsExactly(Reason.of(
-                        PlanObstacle.OTHER_SETTINGS,
+                        StepObstacle.OTHER_SETTINGS,
                         FIRST,
-                        List.of(Reason.of(PlanObstacle.SETTING_DIFFERS, "maxmemory", "1048576", "0"))));
+                        List.of(Reason.of(StepObstacle.SETTING_DIFFERS, "maxmemory", "1048576", "0"))));
         notes.add(changed);
         assertThat(found(now(SECOND, "redis 8.0.6", "maxmemory", "1048576"), "", false))
                 .isEmpty();
         assertThat(found(now(SECOND, "redis 8.0.6", "maxmemory", "0"), "", false))
-                .containsExactly(PlanObstacle.OTHER_SETTINGS);
+                .containsExactly(StepObstacle.OTHER_SETTINGS);
     }
 
     @Test
     void aServerThatLoadedNothingAlthoughItSavesItsDataIsNamed() {
         assertThat(found(now(FIRST, "redis 8.0.6", "maxmemory", "0"), "", true))
-                .containsExactly(PlanObstacle.STARTED_EMPTY);
+                .containsExactly(StepObstacle.STARTED_EMPTY);
         notes.set(0, new Noted(FIRST, false, "run1", "redis 8.0.6", 2_000, "save=; appendonly=no"));
         assertThat(found(now(FIRST, "redis 8.0.6", "save", ""), "", true))
                 .describedAs("it never saves, so its copy came from its master again")
@@ -103,9 +104,9 @@ class RestartCheckTest {
         assertThat(found(now(FIRST, "valkey 8.1.1", "repl-backlog-size", "10485760"), "", false))
                 .isEmpty();
         assertThat(found(now(FIRST, "valkey 8.1.1", "repl-backlog-size", "16384"), "", false))
-                .containsExactly(PlanObstacle.OTHER_SETTINGS);
+                .containsExactly(StepObstacle.OTHER_SETTINGS);
         assertThat(found(now(FIRST, "redis 7.0.15", "repl-backlog-size", "10485760"), "", false))
-                .containsExactly(PlanObstacle.OTHER_SETTINGS);
+                .containsExactly(StepObstacle.OTHER_SETTINGS);
     }
 
     @Test

@@ -13,11 +13,11 @@ import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
@@ -108,8 +108,8 @@ class SuccessionTest {
         OperationState state = OperationState.of(operation)
                 .after(new OperationEvent.Begun(0))
                 .after(new OperationEvent.Begun(1))
-                .after(new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, error)))
-                .after(new OperationEvent.Failed(1, Reason.of(PlanObstacle.SAID, error)));
+                .after(new OperationEvent.Failed(0, Reason.of(StepObstacle.SAID, error)))
+                .after(new OperationEvent.Failed(1, Reason.of(StepObstacle.SAID, error)));
         Map<Integer, PlanStep> steps =
                 Map.of(0, both.steps().get(0), 1, both.steps().get(1));
         assertThat(Succession.of(state, steps, cluster.views())).isEmpty();
@@ -142,7 +142,7 @@ class SuccessionTest {
                 6_000);
         return OperationState.of(operation)
                 .after(new OperationEvent.Begun(0))
-                .after(new OperationEvent.Failed(0, Reason.of(PlanObstacle.NO_REPLY, "no answer")));
+                .after(new OperationEvent.Failed(0, Reason.of(StepObstacle.NO_REPLY, "no answer")));
     }
 
     @Test

@@ -23,10 +23,10 @@ import org.clusterarium.model.plan.CreatePlanner;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.RebalancePlanner;
@@ -274,7 +274,7 @@ class WaysOutTest {
         if (mustArrive && !back.ghosts().isEmpty()) {
             return Optional.of("back: sent away, but not reset: " + back.ghosts());
         }
-        boolean isRefused = recovery.left().stream().anyMatch(why -> why.what() == PlanObstacle.MAY_BE_HALF_MOVED);
+        boolean isRefused = recovery.left().stream().anyMatch(why -> why.what() == Leftover.MAY_BE_HALF_MOVED);
         if (!isRefused
                 && recovery.irreversible().isEmpty()
                 && !awayFromTheirShard(state, back).isEmpty()) {

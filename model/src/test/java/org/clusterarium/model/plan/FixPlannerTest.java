@@ -54,7 +54,7 @@ class FixPlannerTest {
             FixPlan fix = fix(cluster);
             assertThat(PlanStaleness.of(fix.plan(), MergedView.of(cluster.views()), any -> true)
                             .differences())
-                    .noneMatch(difference -> difference.reason().what() == PlanObstacle.OPENED_SINCE);
+                    .noneMatch(difference -> difference.reason().what() == Drift.OPENED_SINCE);
             fix.plan().steps().forEach(cluster::apply);
 
             assertThat(fix.left()).isEmpty();
@@ -139,7 +139,7 @@ class FixPlannerTest {
                 .allMatch(left -> left.text().contains("may come back with the keys"));
         assertThat(fix(bare, false).plan().steps()).isEmpty();
         FixPlan given = fix(bare, true);
-        assertThat(given.left()).extracting(Reason::what).containsExactly(PlanObstacle.MEMBER_FAILED);
+        assertThat(given.left()).extracting(Reason::what).containsExactly(FixObstacle.MEMBER_FAILED);
         SlotSet taken = SlotSet.EMPTY;
         for (PlanStep step : given.plan().steps()) {
             taken = step instanceof PlanStep.ClaimSlots claim ? taken.plus(claim.slots()) : taken;
@@ -163,7 +163,7 @@ class FixPlannerTest {
         assertThat(PlanStaleness.of(plan, bare, node -> !node.equals(id(1))).differences())
                 .isEmpty();
         assertThat(PlanStaleness.of(plan, bare, any -> true).differences())
-                .containsExactly(new PlanStaleness.Difference(true, Reason.of(PlanObstacle.LOST_NODE_ANSWERS, id(1))));
+                .containsExactly(new PlanStaleness.Difference(true, Reason.of(Drift.LOST_NODE_ANSWERS, id(1))));
     }
 
     @Test

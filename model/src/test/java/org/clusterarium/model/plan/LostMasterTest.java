@@ -88,7 +88,7 @@ class LostMasterTest {
         FixPlan fix = FixPlanner.plan(new FixRequest(observation, SlotHoldings.NONE, Set.of(FixOption.GIVE_UP_SLOTS)));
 
         assertThat(fix.plan().steps()).isEmpty();
-        assertThat(fix.left()).extracting(Reason::what).containsExactly(PlanObstacle.OWNER_REPLACEABLE);
+        assertThat(fix.left()).extracting(Reason::what).containsExactly(FixObstacle.OWNER_REPLACEABLE);
     }
 
     @Test

@@ -44,7 +44,7 @@ class OddRepairsTest {
         List<NodeView> views = views(Clusters.change(WITHOUT_REPLICAS, id(2), OddRepairsTest::lost), Set.of(id(2)));
         FixPlan careful = fix(views, Set.of());
         assertThat(careful.plan().isEmpty()).isTrue();
-        assertThat(careful.left()).extracting(Reason::what).contains(PlanObstacle.OWNER_SILENT);
+        assertThat(careful.left()).extracting(Reason::what).contains(FixObstacle.OWNER_SILENT);
         FixPlan resolute = fix(views, Set.of(FixOption.GIVE_UP_SLOTS));
         assertThat(resolute.left()).isEmpty();
         assertThat(resolute.plan().steps())
@@ -63,7 +63,7 @@ class OddRepairsTest {
         for (ClusterTopology cluster : List.of(WITHOUT_REPLICAS, HEALTHY)) {
             FixPlan fix = fix(views(cluster, Set.of(id(2))), Set.of(FixOption.GIVE_UP_SLOTS, FixOption.TAKE_OVER));
             assertThat(fix.plan().isEmpty()).as(fix.plan().toString()).isTrue();
-            assertThat(fix.left()).extracting(Reason::what).contains(PlanObstacle.SILENT_HERE_ONLY);
+            assertThat(fix.left()).extracting(Reason::what).contains(FixObstacle.SILENT_HERE_ONLY);
         }
     }
 
@@ -87,7 +87,7 @@ class OddRepairsTest {
                         Set.of()),
                 Set.of());
         assertThat(fix.plan().isEmpty()).isTrue();
-        assertThat(fix.left()).containsExactly(Reason.of(PlanObstacle.EMPTY_AND_ALONE, id(0)));
+        assertThat(fix.left()).containsExactly(Reason.of(FixObstacle.EMPTY_AND_ALONE, id(0)));
     }
 
     @Test
@@ -125,7 +125,7 @@ class OddRepairsTest {
     void aDeadReplicaIsForgottenIfAPersonSaysSo() {
         List<NodeView> views = views(Clusters.failed(HEALTHY, id(5)), Set.of(id(5)));
         assertThat(fix(views, Set.of()).plan().isEmpty()).isTrue();
-        assertThat(fix(views, Set.of()).left()).containsExactly(Reason.of(PlanObstacle.MEMBER_FAILED, id(5)));
+        assertThat(fix(views, Set.of()).left()).containsExactly(Reason.of(FixObstacle.MEMBER_FAILED, id(5)));
         FixPlan fix = fix(views, Set.of(FixOption.FORGET_FAILED));
         assertThat(fix.left()).isEmpty();
         assertThat(fix.plan().steps())
@@ -140,7 +140,7 @@ class OddRepairsTest {
         List<NodeView> views = views(Clusters.failed(WITHOUT_REPLICAS, id(2)), Set.of(id(2)));
         FixPlan fix = fix(views, Set.of(FixOption.GIVE_UP_SLOTS));
         assertThat(fix.plan().steps()).hasAtLeastOneElementOfType(PlanStep.ClaimSlots.class);
-        assertThat(fix.left()).containsExactly(Reason.of(PlanObstacle.MEMBER_FAILED, id(2)));
+        assertThat(fix.left()).containsExactly(Reason.of(FixObstacle.MEMBER_FAILED, id(2)));
         FixPlan whole = fix(views, Set.of(FixOption.GIVE_UP_SLOTS, FixOption.FORGET_FAILED));
         assertThat(whole.left()).isEmpty();
         assertThat(whole.plan().steps()).contains(new PlanStep.Forget(id(2), List.of(id(0), id(1))));
@@ -154,7 +154,7 @@ class OddRepairsTest {
                 node -> Clusters.flagged(node, NodeFlag.PFAIL));
         List<NodeView> views = views(two, Set.of(id(0), id(1)));
         assertThat(fix(views, Set.of()).plan().isEmpty()).isTrue();
-        assertThat(fix(views, Set.of()).left()).extracting(Reason::what).containsOnly(PlanObstacle.OWNER_REPLACEABLE);
+        assertThat(fix(views, Set.of()).left()).extracting(Reason::what).containsOnly(FixObstacle.OWNER_REPLACEABLE);
         assertThat(fix(views, Set.of(FixOption.TAKE_OVER)).plan().steps())
                 .containsExactly(
                         new PlanStep.Failover(id(3), id(0), FailoverMode.TAKEOVER),

@@ -429,7 +429,7 @@ class OutsideClusterTest {
 
         assertThat(PlanStaleness.of(undo, SERVERS, any -> true).isBlocking()).isFalse();
         assertThat(PlanStaleness.of(undo, switched, any -> true).differences())
-                .containsExactly(new PlanStaleness.Difference(true, Reason.of(PlanObstacle.ROLE_CHANGED, id(1))));
+                .containsExactly(new PlanStaleness.Difference(true, Reason.of(Drift.ROLE_CHANGED, id(1))));
     }
 
     @Test

@@ -40,15 +40,15 @@ class ReasonTest {
 
     @Test
     void factsKeepTheirTypes() throws IOException {
-        Reason inner = Reason.of(PlanObstacle.SAID, "ERR a line\nthat ends, 100 %");
+        Reason inner = Reason.of(StepObstacle.SAID, "ERR a line\nthat ends, 100 %");
         Reason reason = Reason.of(
                 MoveObstacle.SLOTS_FAILED,
                 SlotSet.of(new SlotRange(5, 9)),
-                List.of(inner, Reason.of(PlanObstacle.ATTEMPTS, inner, 5L)),
+                List.of(inner, Reason.of(StepObstacle.ATTEMPTS, inner, 5L)),
                 List.of(NODE),
                 "");
         assertThat(writtenAndRead(reason)).isEqualTo(reason);
-        assertThat(reason.all()).extracting(Reason::what).contains(PlanObstacle.SAID, PlanObstacle.ATTEMPTS);
+        assertThat(reason.all()).extracting(Reason::what).contains(StepObstacle.SAID, StepObstacle.ATTEMPTS);
     }
 
     private static Reason writtenAndRead(Reason reason) throws IOException {

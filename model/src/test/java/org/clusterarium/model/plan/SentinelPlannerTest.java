@@ -372,17 +372,17 @@ class SentinelPlannerTest {
         OperationState preferred = begun.after(new OperationEvent.Done(0));
         OperationState promoted = preferred.after(new OperationEvent.Begun(1)).after(new OperationEvent.Done(1));
         OperationState failed =
-                begun.after(new OperationEvent.Failed(0, Reason.of(PlanObstacle.PRIORITY_UNREAD, server(2))));
+                begun.after(new OperationEvent.Failed(0, Reason.of(SentinelObstacle.PRIORITY_UNREAD, server(2))));
         for (OperationState halfway :
                 List.of(begun.after(new OperationEvent.Stopped(0)), failed, preferred, promoted)) {
             assertThat(halfway.unrestoredPriorities()).hasSize(1);
             Recovery recovery = RecoveryAdvisor.advise(halfway, SentinelViews.of(sentinels.reports()));
             assertThat(recovery.rollBack().steps()).endsWith(plan.steps().getLast());
-            assertThat(recovery.left()).contains(Reason.of(PlanObstacle.STILL_PREFERRED, server(2), "1", "100"));
+            assertThat(recovery.left()).contains(Reason.of(Leftover.STILL_PREFERRED, server(2), "1", "100"));
         }
         assertThat(preferred
                         .after(new OperationEvent.Begun(1))
-                        .after(new OperationEvent.Failed(1, Reason.of(PlanObstacle.OTHER_PROMOTED, "other:1")))
+                        .after(new OperationEvent.Failed(1, Reason.of(SentinelObstacle.OTHER_PROMOTED, "other:1")))
                         .isOutdated())
                 .as("no resume can promote the replica after another one has won")
                 .isTrue();

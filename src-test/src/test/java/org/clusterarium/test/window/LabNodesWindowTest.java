@@ -20,7 +20,7 @@ import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
@@ -476,7 +476,7 @@ class LabNodesWindowTest {
             assertThat(end.phase()).isEqualTo(OperationState.OperationPhase.DONE);
             assertThat(end.checks())
                     .extracting(Reason::what)
-                    .contains(isSimulated ? PlanObstacle.CHECKED_SIMULATED : PlanObstacle.CHECKED_SAVED_FIRST);
+                    .contains(isSimulated ? CheckResult.CHECKED_SIMULATED : CheckResult.CHECKED_SAVED_FIRST);
             if (!isSimulated) {
                 window.awaitText("running-operation", "saved first, in the folder");
             }

@@ -22,7 +22,7 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthVerdict;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.FixObstacle;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -190,7 +190,7 @@ final class ReportWriter {
                 && diagnosis.repair().stream()
                         .flatMap(repair -> repair.fix().left().stream())
                         .noneMatch(left ->
-                                left.what() == PlanObstacle.OWNER_SILENT || left.what() == PlanObstacle.TARGET_SILENT);
+                                left.what() == FixObstacle.OWNER_SILENT || left.what() == FixObstacle.TARGET_SILENT);
         return new Card(
                 finding.severity(),
                 words.severity(finding.severity()),

@@ -23,12 +23,14 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Suspensions;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReasonCode;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DetailsScroll;
@@ -130,7 +132,7 @@ final class RunningView extends VBox {
             // the only copy of the replaced data is there
             model.shown().get().stream()
                     .flatMap(known -> known.progress().state().confirmed().stream())
-                    .filter(check -> check.what() == PlanObstacle.CHECKED_SAVED_FIRST)
+                    .filter(check -> check.what() == CheckResult.CHECKED_SAVED_FIRST)
                     .forEach(saved -> getChildren()
                             .add(note(
                                     Tone.INFO,
@@ -240,8 +242,7 @@ final class RunningView extends VBox {
                 || !operation.progress().state().losses().isEmpty();
         boolean canUndo = operation.canBeUndone();
         Button advised = failsAgain ? end : retry;
-        if (hasFailedWith(operation, PlanObstacle.RESTARTED_SINCE)
-                && !hasFailedWith(operation, MoveObstacle.SLOTS_FAILED)) {
+        if (hasFailedWith(operation, Drift.RESTARTED_SINCE) && !hasFailedWith(operation, MoveObstacle.SLOTS_FAILED)) {
             advised = canUndo ? back : end;
         }
         advised.getStyleClass().add("accent");
@@ -263,7 +264,7 @@ final class RunningView extends VBox {
         return operation.progress().state().isOutdated()
                 || operation.progress().problem().stream()
                         .flatMap(Reason::all)
-                        .anyMatch(why -> why.what() == PlanObstacle.SLOTS_TAKEN);
+                        .anyMatch(why -> why.what() == Drift.SLOTS_TAKEN);
     }
 
     /** What helps where another try cannot. */
@@ -274,11 +275,11 @@ final class RunningView extends VBox {
         if (hasFailedWith(operation, MoveObstacle.FOREIGN_KEY)) {
             return words.get("running.failed.twoValues");
         }
-        return hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY) ? words.get("running.failed.keysInTheWay") : "";
+        return hasFailedWith(operation, StepObstacle.KEYS_IN_THE_WAY) ? words.get("running.failed.keysInTheWay") : "";
     }
 
     private static boolean hasMetForeignKeys(OperationSummary operation) {
-        return hasFailedWith(operation, PlanObstacle.KEYS_IN_THE_WAY)
+        return hasFailedWith(operation, StepObstacle.KEYS_IN_THE_WAY)
                 || hasFailedWith(operation, MoveObstacle.FOREIGN_KEY);
     }
 
@@ -309,7 +310,7 @@ final class RunningView extends VBox {
         boolean awaitsReplica = operation
                 .progress()
                 .awaited()
-                .filter(why -> why.what() == PlanObstacle.HEIR_MISSING || why.what() == PlanObstacle.HEIR_NOT_READY)
+                .filter(why -> why.what() == StepObstacle.HEIR_MISSING || why.what() == StepObstacle.HEIR_NOT_READY)
                 .isPresent();
         List<String> unrestored = hasEnded ? unrestoredSettings(words, state) : List.of();
         Optional<String> halfMoved = Suspensions.notice(state).map(words::reason);

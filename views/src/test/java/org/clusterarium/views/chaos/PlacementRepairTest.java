@@ -9,9 +9,9 @@ import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.MoveObstacle;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReshardPlanner;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.text.Records;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.views.SampleDeployment;
@@ -39,7 +39,7 @@ class PlacementRepairTest {
         pollAt(20);
         assertThat(port.asked()).endsWith("resume");
 
-        port.refuses(Reason.of(PlanObstacle.HEIR_NOT_READY));
+        port.refuses(Reason.of(StepObstacle.HEIR_NOT_READY));
         pollAt(21);
         assertThat(port.asked()).endsWith("resume", "survey []");
     }

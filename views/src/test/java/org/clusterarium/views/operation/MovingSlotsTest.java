@@ -12,8 +12,8 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -84,7 +84,7 @@ class MovingSlotsTest {
                 running.pace(),
                 false,
                 false,
-                Optional.of(Reason.of(PlanObstacle.HIDES_ITS_VIEW, HOST03_6381, "connection refused")),
+                Optional.of(Reason.of(StepObstacle.HIDES_ITS_VIEW, HOST03_6381, "connection refused")),
                 Optional.empty());
         DeploymentSnapshot now = moment.snapshot().get();
 

@@ -25,17 +25,18 @@ import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.AtomicObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ConfigurationPlanner;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -178,7 +179,7 @@ class OperationPicturesTest {
         picture("operation-keys-in-the-way", Theme.DARK, Locale.ENGLISH, 100, window -> {
             run(window);
             port.happens(
-                    new OperationEvent.Failed(5, Reason.of(PlanObstacle.KEYS_IN_THE_WAY, "host01:6381", 2, "6640", "")),
+                    new OperationEvent.Failed(5, Reason.of(StepObstacle.KEYS_IN_THE_WAY, "host01:6381", 2, "6640", "")),
                     new OperationEvent.Stopped(6));
             window.operations().running().refresh();
             strip().applyCss();
@@ -195,9 +196,9 @@ class OperationPicturesTest {
                     new OperationEvent.Failed(
                             5,
                             Reason.of(
-                                    PlanObstacle.KEYS_STAY,
+                                    StepObstacle.KEYS_STAY,
                                     "6640",
-                                    Reason.of(PlanObstacle.SAID, "BUSYKEY Target key name already exists"))),
+                                    Reason.of(StepObstacle.SAID, "BUSYKEY Target key name already exists"))),
                     new OperationEvent.Stopped(6));
         });
     }
@@ -207,7 +208,7 @@ class OperationPicturesTest {
         picture("operation-refused-light-zh", Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, 100, window -> {
             run(window);
             port.happens(new OperationEvent.Pause(), new OperationEvent.Stopped(5), new OperationEvent.Stopped(6));
-            port.refuses(Reason.of(PlanObstacle.HEIR_MISSING, HOST01_6381));
+            port.refuses(Reason.of(StepObstacle.HEIR_MISSING, HOST01_6381));
             window.operations().running().pulse(1_000_000);
             assertThat(strip().lookupAll(".label"))
                     .anyMatch(label -> ((Labeled) label).getText().startsWith("上一次尝试失败"));
@@ -231,7 +232,7 @@ class OperationPicturesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CHECKED_NO_REWRITE", "CHECKED_NO_FILE", "CHECKED_REWRITE_SKIPPED"})
-    void aValueThatIsNotSavedHasNothingGreen(PlanObstacle rewrite) {
+    void aValueThatIsNotSavedHasNothingGreen(CheckResult rewrite) {
         picture("operation-unsaved-dark", Theme.DARK, Locale.ENGLISH, 100, window -> {
             window.staged()
                     .stage(ConfigurationPlanner.plan(
@@ -245,7 +246,7 @@ class OperationPicturesTest {
                     new OperationEvent.Begun(0),
                     new OperationEvent.Verified(
                             0, Verification.passed(rewrite, List.of(HOST01_6381), "ERR Permission denied")),
-                    new OperationEvent.Verified(0, Verification.passed(PlanObstacle.CHECKED_SETTINGS)),
+                    new OperationEvent.Verified(0, Verification.passed(CheckResult.CHECKED_SETTINGS)),
                     new OperationEvent.Done(0));
             window.operations().running().pulse(1_000_000);
             strip().applyCss();
@@ -283,7 +284,7 @@ class OperationPicturesTest {
             }
             port.finishSteps(compares);
             port.happens(new OperationEvent.Begun(compares));
-            port.asks(Reason.of(PlanObstacle.OTHER_SETTINGS, HOST01_6381, "maxmemory is 1048576, expected 0"));
+            port.asks(Reason.of(StepObstacle.OTHER_SETTINGS, HOST01_6381, "maxmemory is 1048576, expected 0"));
         });
     }
 

@@ -20,6 +20,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -203,7 +204,7 @@ class OperationsViewModelTest {
         assertThat(operations.staged().problem().get())
                 .contains(new StagingProblem(
                         StagingProblem.Kind.NOT_STARTED,
-                        Optional.of(Reason.of(PlanObstacle.SAID, "another window is at work"))));
+                        Optional.of(Reason.of(StepObstacle.SAID, "another window is at work"))));
         assertThat(operations.staged().staged().get()).isPresent();
         assertThat(operations.starting().get()).isFalse();
     }
@@ -236,7 +237,7 @@ class OperationsViewModelTest {
                 () -> {},
                 plan -> Optional.empty(),
                 plan -> Optional.empty());
-        Reason why = Reason.of(PlanObstacle.NOT_PROMOTED, newcomer);
+        Reason why = Reason.of(StepObstacle.NOT_PROMOTED, newcomer);
 
         assertThat(context.describe(new StagingProblem(StagingProblem.Kind.NOT_STARTED, Optional.of(why))))
                 .contains("10.9.9.9:7000");

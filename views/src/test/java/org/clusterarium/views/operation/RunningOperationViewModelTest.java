@@ -23,13 +23,14 @@ import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -112,7 +113,7 @@ class RunningOperationViewModelTest {
 
     @Test
     void aFailedOperationIsNoWorkAndLocksNothing() {
-        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
+        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(StepObstacle.SAID, "BUSYKEY")));
         operations.staged().stageSlots(SlotSet.of(new SlotRange(400, 409)), HOST02_6381);
 
         assertThat(running.underWay()).isEmpty();
@@ -129,10 +130,10 @@ class RunningOperationViewModelTest {
     @Test
     void aFailureIsReportedWithItsReasonAndARollbackEndsItFirst() {
         port.finishSteps(1);
-        happens(new OperationEvent.Begun(1), new OperationEvent.Failed(1, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
+        happens(new OperationEvent.Begun(1), new OperationEvent.Failed(1, Reason.of(StepObstacle.SAID, "BUSYKEY")));
         assertThat(shown().phase()).isEqualTo(OperationPhase.FAILED);
         assertThat(shown().isStopped()).isTrue();
-        assertThat(shown().lines().getFirst().reason()).contains(Reason.of(PlanObstacle.SAID, "BUSYKEY"));
+        assertThat(shown().lines().getFirst().reason()).contains(Reason.of(StepObstacle.SAID, "BUSYKEY"));
 
         moved(SlotSet.of(new SlotRange(0, 127)));
         running.stageUndo();
@@ -223,7 +224,7 @@ class RunningOperationViewModelTest {
 
     @Test
     void aFailedOperationHasNoPaceAndCanBeClosed() {
-        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
+        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(StepObstacle.SAID, "BUSYKEY")));
         assertThat(running.hasPace()).isFalse();
 
         running.end();
@@ -234,7 +235,7 @@ class RunningOperationViewModelTest {
 
     @Test
     void slotsThatArriveAfterTheirStepHasFailedAreCounted() {
-        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "timeout")));
+        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(StepObstacle.SAID, "timeout")));
         ClusterTopology later = Projection.after(
                 moment.snapshot().get().topology(),
                 port.started().getFirst(),
@@ -277,7 +278,7 @@ class RunningOperationViewModelTest {
 
     @Test
     void aRefusedRollbackKeepsTheFailedOperation() {
-        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
+        happens(new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(StepObstacle.SAID, "BUSYKEY")));
 
         running.stageUndo();
 
@@ -287,10 +288,10 @@ class RunningOperationViewModelTest {
 
     @Test
     void aMoveCanStillBeFinishedIfTheServersForbidItsRollback() {
-        Reason why = Reason.of(PlanObstacle.UNDO_REVIVES, HOST01_6381);
+        Reason why = Reason.of(Leftover.UNDO_REVIVES, HOST01_6381);
         port.refuseRollback(why);
         port.finishSteps(1);
-        happens(new OperationEvent.Begun(1), new OperationEvent.Failed(1, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
+        happens(new OperationEvent.Begun(1), new OperationEvent.Failed(1, Reason.of(StepObstacle.SAID, "BUSYKEY")));
         moved(SlotSet.of(new SlotRange(0, 127)));
 
         running.stageUndo();
@@ -317,7 +318,7 @@ class RunningOperationViewModelTest {
 
     @Test
     void aMoveIsNotStalledWhileItsSimulationIsPaused() {
-        port.asks(Reason.of(PlanObstacle.NOTHING_MOVES));
+        port.asks(Reason.of(StepObstacle.NOTHING_MOVES));
 
         simulateAt(0);
         assertThat(shown().progress().awaited()).isEmpty();

@@ -28,6 +28,7 @@ import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
@@ -219,7 +220,7 @@ class StagedPlanViewModelTest {
         assertThat(staged.problem().get())
                 .contains(new StagingProblem(
                         StagingProblem.Kind.SURVEY_FAILED,
-                        Optional.of(Reason.of(PlanObstacle.SAID, "no node answers"))));
+                        Optional.of(Reason.of(StepObstacle.SAID, "no node answers"))));
         assertThat(staged.surveying().get()).isFalse();
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.SampleRemote;
@@ -74,7 +74,7 @@ class UnfinishedOperationsViewModelTest {
         left.leave(left.pending().get().getFirst());
 
         assertThat(left.problem().get().orElseThrow().reason())
-                .contains(Reason.of(PlanObstacle.SAID, "the journal is locked"));
+                .contains(Reason.of(StepObstacle.SAID, "the journal is locked"));
         assertThat(left.pending().get()).hasSize(1);
         assertThat(left.busy().get()).isFalse();
     }

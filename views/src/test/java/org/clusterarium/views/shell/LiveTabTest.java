@@ -23,8 +23,8 @@ import org.clusterarium.model.lesson.FaultLines;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.MaintenancePlanner;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
@@ -142,7 +142,7 @@ class LiveTabTest extends LiveTabFixture {
         act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
         act(() -> window.operations().apply());
         act(() -> port.happens(
-                new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY"))));
+                new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(StepObstacle.SAID, "BUSYKEY"))));
         assertThat(isShown("#kill-host03")).isTrue();
 
         act(() -> {
@@ -373,7 +373,7 @@ class LiveTabTest extends LiveTabFixture {
         act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
         act(() -> window.operations().apply());
         act(() -> port.happens(
-                new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY"))));
+                new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(StepObstacle.SAID, "BUSYKEY"))));
         FxStage.picture(stage, "live-failed");
 
         assertThat(place("#operation-strip").getHeight()).isLessThan(160);

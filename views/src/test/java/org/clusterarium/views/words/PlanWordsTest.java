@@ -15,12 +15,12 @@ import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -115,7 +115,7 @@ class PlanWordsTest {
         Reason cause = Reason.fromReply(new NodeReply.Unreachable("the process does not run", TroubleKind.REFUSED));
 
         assertThat(new ReasonWords(Locale.SIMPLIFIED_CHINESE, id -> "A")
-                        .of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, NODE, cause)))
+                        .of(Reason.of(StepObstacle.GIVES_NO_ANSWER, NODE, cause)))
                 .isEqualTo("节点 A 不应答：进程未运行");
     }
 

@@ -8,7 +8,7 @@ import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SlotFinding;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.FixObstacle;
 import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -81,10 +81,10 @@ public final class FixHints {
 
     public static Optional<String> of(ReasonCode obstacle) {
         return switch (obstacle) {
-            case PlanObstacle.OWNER_REPLACEABLE -> Optional.of(TAKE_OVER);
-            case PlanObstacle.OWNER_SILENT, PlanObstacle.TARGET_SILENT -> Optional.of(GIVE_UP);
-            case PlanObstacle.HEIR_EMPTIED -> Optional.of(EMPTY);
-            case PlanObstacle.MEMBER_FAILED -> Optional.of(FORGET);
+            case FixObstacle.OWNER_REPLACEABLE -> Optional.of(TAKE_OVER);
+            case FixObstacle.OWNER_SILENT, FixObstacle.TARGET_SILENT -> Optional.of(GIVE_UP);
+            case FixObstacle.HEIR_EMPTIED -> Optional.of(EMPTY);
+            case FixObstacle.MEMBER_FAILED -> Optional.of(FORGET);
             default -> Optional.empty();
         };
     }

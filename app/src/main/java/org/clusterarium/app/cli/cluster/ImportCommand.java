@@ -14,6 +14,7 @@ import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.ImportPlanner;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
@@ -104,7 +105,7 @@ public final class ImportCommand extends OperationCommand.Throttled {
     private static void requireDatabase(Surveyed cluster, NodeAddress source, int database) {
         NodeReply reply = cluster.session().ask(source, "CONFIG", "GET", "databases");
         reply.parameter().filter(number -> database >= number).ifPresent(number -> {
-            throw new RefusedException(PlanObstacle.NO_SUCH_DATABASE, source.hostAndPort(), number - 1, database);
+            throw new RefusedException(CopyObstacle.NO_SUCH_DATABASE, source.hostAndPort(), number - 1, database);
         });
     }
 }

@@ -16,6 +16,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.ResultVerdict;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import picocli.CommandLine.Command;
@@ -138,7 +139,7 @@ public final class SetTimeoutCommand extends ServerCommand {
             }
         });
         RefusedException refused =
-                new RefusedException(PlanObstacle.REFUSES, node.hostAndPort(), "CONFIG SET " + NAME, reply.complaint());
+                new RefusedException(StepObstacle.REFUSES, node.hostAndPort(), "CONFIG SET " + NAME, reply.complaint());
         String rest = notRestored.isEmpty()
                 ? " All nodes have their former timeout."
                 : " These could not be set back and may have the new one: " + String.join(", ", notRestored) + ".";

@@ -34,15 +34,18 @@ import org.clusterarium.model.operation.Remedy;
 import org.clusterarium.model.operation.ResultVerdict;
 import org.clusterarium.model.operation.Suspensions;
 import org.clusterarium.model.plan.AtomicObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.CopyObstacle;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReasonCode;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.FindingWords;
@@ -259,8 +262,8 @@ final class OperationReport implements OperationListener {
             } else if (phase != OperationPhase.DONE) {
                 printDoubts(state.unverifiedReasons().stream()
                         .filter(doubt -> doubt.what() == AtomicObstacle.IMPORT_MAY_WAKE
-                                || doubt.what() == PlanObstacle.FAILED_IN_HANDOVER
-                                || doubt.what() == PlanObstacle.CHECK_TARGET_RESTARTED)
+                                || doubt.what() == CheckResult.FAILED_IN_HANDOVER
+                                || doubt.what() == CheckResult.CHECK_TARGET_RESTARTED)
                         .toList());
                 Suspensions.notice(state).ifPresent(open -> console.println("[WARNING] " + open.text() + "."));
                 texts(FailoverBlock.warnings(state)).forEach(block -> console.println("[WARNING] " + block + "."));
@@ -354,22 +357,22 @@ final class OperationReport implements OperationListener {
 
     private static Optional<String> advice(Reason reason) {
         return switch (reason.what()) {
-            case PlanObstacle.KEY_EXISTS ->
+            case CopyObstacle.KEY_EXISTS ->
                 Optional.of(
                         "cluster resume --replace overwrites such keys with those of the source. --keep-target keeps those of the cluster.");
-            case PlanObstacle.NOT_RESET ->
+            case StepObstacle.NOT_RESET ->
                 reason.text().contains("containing keys")
                         ? Optional.of(
                                 "This node owns no slots, so no client can read its keys. After a restart from a file they are old copies. Look at them with SCAN. If you do not need them, run FLUSHALL on this node only, and resume.")
                         : advice(Remedy.of(reason));
-            case PlanObstacle.SOURCE_WITHHOLDS ->
+            case CopyObstacle.SOURCE_WITHHOLDS ->
                 reason.text().contains("READONLY")
                         ? Optional.of(
                                 "The source is a replica now. End this import with --leave, and import from its master.")
                         : advice(Remedy.of(reason));
-            case PlanObstacle.KEYS_ONLY_THERE ->
+            case StepObstacle.KEYS_ONLY_THERE ->
                 Optional.of("If you do not need them: cluster add-node --replica --discard-keys.");
-            case PlanObstacle.RESTARTED_SINCE ->
+            case Drift.RESTARTED_SINCE ->
                 Optional.of("Check its keys. Then roll back if something was changed, and make a new plan.");
             default -> advice(Remedy.of(reason));
         };

@@ -19,11 +19,15 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.ConfigObstacle;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Premises;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.MoveRates;
@@ -129,9 +133,9 @@ public record PreviewedPlan(
                         .filter(risk -> Harm.of(risk, plan, topology())
                                 .filter(harm -> !shown.contains(harm))
                                 .isPresent())
-                        .forEach(risk -> changes.add(Reason.of(PlanObstacle.SAID, words.risk(risk))));
+                        .forEach(risk -> changes.add(Reason.of(StepObstacle.SAID, words.risk(risk))));
         if (!changes.isEmpty()) {
-            Reason why = Reason.of(PlanObstacle.FITS_NO_MORE, changes);
+            Reason why = Reason.of(Drift.FITS_NO_MORE, changes);
             throw new RefusedException(new PlainNames(topology(), plan.nodes()).in(why.text()) + ".", why);
         }
     }
@@ -173,22 +177,22 @@ public record PreviewedPlan(
         return switch (risk) {
             case Risk.WritesStop stop -> refused(harm, PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
             case Risk.SuccessorRefuses successor ->
-                refused(harm, PlanObstacle.REFUSES, successor.replica(), "writes", "its ACL lets no user write");
+                refused(harm, StepObstacle.REFUSES, successor.replica(), "writes", "its ACL lets no user write");
 
             case Risk.KeysMissing lack ->
                 refused(harm, PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
             case Risk.Memory(var successor, var used, var maxBytes, var guess) ->
                 refused(harm, PlanObstacle.HEIR_TOO_SMALL, successor, maxBytes >> 20, used >> 20);
             case Risk.Setting set
-            when set.effect() == SettingEffect.MEMORY_UNKNOWN -> refused(harm, PlanObstacle.SAID, words.risk(risk));
+            when set.effect() == SettingEffect.MEMORY_UNKNOWN -> refused(harm, StepObstacle.SAID, words.risk(risk));
             case Risk.Setting set
-            when harm == Harm.EVICT -> refused(harm, PlanObstacle.SETTING_FILLS, set.option(), set.nodes());
-            case Risk.Setting set -> refused(harm, PlanObstacle.SETTING_STOPS_CLIENTS, set.option(), set.nodes());
-            default -> refused(harm, PlanObstacle.SAID, words.risk(risk));
+            when harm == Harm.EVICT -> refused(harm, ConfigObstacle.SETTING_FILLS, set.option(), set.nodes());
+            case Risk.Setting set -> refused(harm, ConfigObstacle.SETTING_STOPS_CLIENTS, set.option(), set.nodes());
+            default -> refused(harm, StepObstacle.SAID, words.risk(risk));
         };
     }
 
-    private static RefusedException refused(Harm harm, PlanObstacle what, Object... facts) {
+    private static RefusedException refused(Harm harm, ReasonCode what, Object... facts) {
         RefusedException refused = new RefusedException(what, facts);
         String message = String.valueOf(refused.getMessage());
         return new RefusedException(

@@ -11,9 +11,12 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.CopyObstacle;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan.PlannedNode;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.views.words.PlanWords;
@@ -111,16 +114,16 @@ final class RecoveryReport {
     private String repairHint(List<Reason> left) {
         boolean canFix = left.stream()
                 .map(Reason::what)
-                .anyMatch(what -> what != PlanObstacle.FORGOTTEN_ONLY
-                        && what != PlanObstacle.STEPPED_DOWN
-                        && what != PlanObstacle.TWO_MASTERS
-                        && what != PlanObstacle.KEYS_IN_PART
-                        && what != PlanObstacle.WRITES_NOT_PAUSED
-                        && what != PlanObstacle.STILL_NO_FAILOVER
-                        && what != PlanObstacle.STILL_PREFERRED
-                        && what != PlanObstacle.STILL_PINNED);
+                .anyMatch(what -> what != Leftover.FORGOTTEN_ONLY
+                        && what != StepObstacle.STEPPED_DOWN
+                        && what != Leftover.TWO_MASTERS
+                        && what != CopyObstacle.KEYS_IN_PART
+                        && what != CheckResult.WRITES_NOT_PAUSED
+                        && what != Leftover.STILL_NO_FAILOVER
+                        && what != Leftover.STILL_PREFERRED
+                        && what != Leftover.STILL_PINNED);
         String forgotten = left.stream()
-                .filter(reason -> reason.what() == PlanObstacle.FORGOTTEN_COPY)
+                .filter(reason -> reason.what() == Leftover.FORGOTTEN_COPY)
                 .map(reason -> " " + reason.facts().getFirst())
                 .collect(Collectors.joining());
         return canFix ? " clusterarium cluster fix " + seed + forgotten + " repairs it." : "";

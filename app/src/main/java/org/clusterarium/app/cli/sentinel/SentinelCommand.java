@@ -13,10 +13,11 @@ import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.NodeAddress;
 import picocli.CommandLine.Command;
@@ -94,7 +95,7 @@ public abstract class SentinelCommand extends OperationCommand {
         return rest().stream().findFirst().orElseGet(() -> {
             if (all.size() != 1) {
                 throw new RefusedException(
-                        PlanObstacle.MASTER_UNNAMED, all.isEmpty() ? "none" : String.join(", ", all));
+                        SentinelObstacle.MASTER_UNNAMED, all.isEmpty() ? "none" : String.join(", ", all));
             }
             return all.get(0);
         });
@@ -242,7 +243,7 @@ public abstract class SentinelCommand extends OperationCommand {
             Session atMaster = session.at(server());
             if (atMaster.views().isEmpty()) {
                 throw new RefusedException(
-                        PlanObstacle.GIVES_NO_ANSWER,
+                        StepObstacle.GIVES_NO_ANSWER,
                         server().hostAndPort(),
                         session.ask(server(), "PING").complaint());
             }
@@ -262,7 +263,7 @@ public abstract class SentinelCommand extends OperationCommand {
         private NodeAddress livingMaster(Session session, NodeAddress server) {
             NodeReply role = session.ask(server, "INFO");
             if (role instanceof NodeReply.Unreachable silent) {
-                throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, server.hostAndPort(), silent.reason());
+                throw new RefusedException(StepObstacle.GIVES_NO_ANSWER, server.hostAndPort(), silent.reason());
             }
             if (role instanceof NodeReply.Error refusal) {
                 console.warn(server.hostAndPort() + " answers: " + refusal.complaint()
@@ -274,7 +275,7 @@ public abstract class SentinelCommand extends OperationCommand {
             }
             info.text("master_host").ifPresent(host -> {
                 String master = host + ":" + info.text("master_port").orElse("");
-                throw new RefusedException(PlanObstacle.IS_A_REPLICA, server.hostAndPort(), master);
+                throw new RefusedException(SentinelObstacle.IS_A_REPLICA, server.hostAndPort(), master);
             });
             return server;
         }

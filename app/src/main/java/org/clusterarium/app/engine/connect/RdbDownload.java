@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -73,7 +73,7 @@ public final class RdbDownload {
                     .ifPresent(value -> settings.put(name, value));
         }
         if (leavesDump(info, settings)) {
-            throw new RefusedException(PlanObstacle.DUMP_WOULD_STAY, node.hostAndPort());
+            throw new RefusedException(CopyObstacle.DUMP_WOULD_STAY, node.hostAndPort());
         }
         boolean savesSnapshots = !settings.getOrDefault("save", "").isEmpty();
         if (info.number("used_memory").orElse(0) >= largeBytes || !savesSnapshots) {

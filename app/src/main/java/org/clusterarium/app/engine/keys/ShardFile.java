@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 import org.clusterarium.embeddednode.data.rdb.RdbSource;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.Reason;
 
 /** An RDB file on this machine that is being read. */
@@ -23,10 +23,10 @@ public final class ShardFile implements RdbSource, AutoCloseable {
     public static Reason reason(String file, RdbFormatException unread) {
         String detail = String.valueOf(unread.getMessage());
         return switch (unread.kind()) {
-            case DAMAGED -> Reason.of(PlanObstacle.BACKUP_DAMAGED, file, detail);
-            case NEWER -> Reason.of(PlanObstacle.RDB_TOO_NEW, file, detail);
-            case APPEND_ONLY -> Reason.of(PlanObstacle.RDB_APPEND_ONLY, file);
-            case COMPRESSED -> Reason.of(PlanObstacle.RDB_COMPRESSED, file);
+            case DAMAGED -> Reason.of(CopyObstacle.BACKUP_DAMAGED, file, detail);
+            case NEWER -> Reason.of(CopyObstacle.RDB_TOO_NEW, file, detail);
+            case APPEND_ONLY -> Reason.of(CopyObstacle.RDB_APPEND_ONLY, file);
+            case COMPRESSED -> Reason.of(CopyObstacle.RDB_COMPRESSED, file);
         };
     }
 

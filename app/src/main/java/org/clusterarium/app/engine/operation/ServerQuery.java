@@ -16,8 +16,8 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Sends the queries that an operation depends on. A server that does not reply may only be busy, so the query is retried and its reply is never guessed. */
@@ -67,7 +67,7 @@ public final class ServerQuery {
      */
     public static List<NodeReply> requireAnswers(Object server, List<NodeReply> replies) {
         firstUnreachable(replies).ifPresent(lost -> {
-            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, server, lost.reason());
+            throw new RefusedException(StepObstacle.GIVES_NO_ANSWER, server, lost.reason());
         });
         return replies;
     }

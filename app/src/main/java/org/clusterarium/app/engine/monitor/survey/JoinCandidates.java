@@ -15,11 +15,13 @@ import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -55,8 +57,7 @@ public final class JoinCandidates {
             if (!ask(routes.reachable(node.address()), known -> node.host())
                     .id()
                     .equals(node.id())) {
-                throw new RefusedException(
-                        PlanObstacle.ANOTHER_NODE, node.address().hostAndPort());
+                throw new RefusedException(Drift.ANOTHER_NODE, node.address().hostAndPort());
             }
         }
     }
@@ -128,7 +129,7 @@ public final class JoinCandidates {
         String where = address.hostAndPort();
         NodeReply infoReply = reply(address, "INFO");
         if (infoReply instanceof NodeReply.Unreachable lost) {
-            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, where, lost.reason());
+            throw new RefusedException(StepObstacle.GIVES_NO_ANSWER, where, lost.reason());
         }
         InfoReply info = InfoReply.parse(infoReply.text().orElseThrow(() -> unusableReply(where, infoReply)));
         NodeInfo figures = NodeInfo.of(info);
@@ -161,7 +162,7 @@ public final class JoinCandidates {
     private ClusterTopology view(NodeAddress address, String where) {
         NodeReply nodes = reply(address, "CLUSTER", "NODES");
         if (nodes instanceof NodeReply.Unreachable lost) {
-            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, where, lost.reason());
+            throw new RefusedException(StepObstacle.GIVES_NO_ANSWER, where, lost.reason());
         }
         if (nodes.isUnknownCommand()
                 || nodes instanceof NodeReply.Error failure
@@ -171,7 +172,7 @@ public final class JoinCandidates {
         try {
             return ClusterNodesParser.parse(nodes.text().orElseThrow(() -> unusableReply(where, nodes)));
         } catch (MalformedReplyException e) {
-            throw new RefusedException(PlanObstacle.UNREADABLE, where, String.valueOf(e.getMessage()));
+            throw new RefusedException(StepObstacle.UNREADABLE, where, String.valueOf(e.getMessage()));
         }
     }
 

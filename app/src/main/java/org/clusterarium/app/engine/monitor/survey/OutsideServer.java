@@ -8,8 +8,10 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Counts the keys of a server outside the cluster, before they are imported. Blocks. */
@@ -44,13 +46,13 @@ public final class OutsideServer {
                 .map(InfoReply::parse)
                 .orElseThrow(() -> new RefusedException(
                         reply instanceof NodeReply.Unreachable
-                                ? PlanObstacle.GIVES_NO_ANSWER
+                                ? StepObstacle.GIVES_NO_ANSWER
                                 : PlanObstacle.TELLS_NOTHING,
                         server.hostAndPort(),
                         reply.complaint()));
         if (info.number("sentinel_masters").isPresent()
                 || info.number("slave_read_only").orElse(0) == 1) {
-            throw new RefusedException(PlanObstacle.SOURCE_NO_MASTER, server.hostAndPort());
+            throw new RefusedException(CopyObstacle.SOURCE_NO_MASTER, server.hostAndPort());
         }
         return info.keysByDatabase();
     }

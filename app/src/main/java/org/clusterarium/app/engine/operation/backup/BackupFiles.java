@@ -31,7 +31,7 @@ import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.app.engine.storage.OwnerOnly;
 import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.operation.Verification;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -239,13 +239,13 @@ public final class BackupFiles {
                 return List.of(new Shard(all.getFirst(), SlotSet.ALL));
             }
             throw new RefusedException(
-                    all.isEmpty() ? PlanObstacle.BACKUP_ABSENT : PlanObstacle.BACKUP_UNFINISHED, folder);
+                    all.isEmpty() ? CopyObstacle.BACKUP_ABSENT : CopyObstacle.BACKUP_UNFINISHED, folder);
         }
         JsonNode described;
         try {
             described = new ObjectMapper().readTree(Files.readAllBytes(nodes));
         } catch (JacksonException e) {
-            throw new RefusedException(PlanObstacle.BACKUP_DAMAGED, NODES, String.valueOf(e.getOriginalMessage()));
+            throw new RefusedException(CopyObstacle.BACKUP_DAMAGED, NODES, String.valueOf(e.getOriginalMessage()));
         }
         List<Shard> shards = new ArrayList<>();
         for (JsonNode master : described) {
@@ -255,7 +255,7 @@ public final class BackupFiles {
             }
         }
         if (shards.isEmpty()) {
-            throw new RefusedException(PlanObstacle.BACKUP_ABSENT, folder);
+            throw new RefusedException(CopyObstacle.BACKUP_ABSENT, folder);
         }
         return shards;
     }
@@ -284,7 +284,7 @@ public final class BackupFiles {
             boolean hasDump =
                     snapshots.stream().anyMatch(file -> !file.toString().endsWith(".base.rdb"));
             throw new RefusedException(
-                    hasDump ? PlanObstacle.RDB_BESIDE_APPEND_ONLY : PlanObstacle.RDB_APPEND_ONLY, folder);
+                    hasDump ? CopyObstacle.RDB_BESIDE_APPEND_ONLY : CopyObstacle.RDB_APPEND_ONLY, folder);
         }
     }
 
@@ -303,7 +303,7 @@ public final class BackupFiles {
             int first = range.path(0).asInt(-1);
             int last = range.path(1).asInt(-1);
             if (first < 0 || last < first || last >= HashSlot.COUNT) {
-                throw new RefusedException(PlanObstacle.BACKUP_DAMAGED, NODES, "slots " + range);
+                throw new RefusedException(CopyObstacle.BACKUP_DAMAGED, NODES, "slots " + range);
             }
             slots.set(first, last + 1);
         }
@@ -324,7 +324,7 @@ public final class BackupFiles {
                 return files.getFirst();
             }
         }
-        throw new RefusedException(PlanObstacle.BACKUP_INCOMPLETE, slots, "redis-node-*-" + id + ".rdb");
+        throw new RefusedException(CopyObstacle.BACKUP_INCOMPLETE, slots, "redis-node-*-" + id + ".rdb");
     }
 
     private List<Path> files(String pattern) throws IOException {

@@ -14,7 +14,8 @@ import org.clusterarium.app.engine.keys.WorkerPool;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 import org.clusterarium.model.operation.Verification;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.RestorePlanner.BackupContent;
 import org.clusterarium.model.plan.RestorePlanner.Keys;
@@ -78,8 +79,8 @@ public final class BackupScan {
             scan.add(Shard.read(file, SlotSet.ALL, System.currentTimeMillis()));
             List<String> modules = scan.content(file, "").modulesWithout(NodeReaders.COMMAND_OF_TYPE.keySet());
             return modules.isEmpty()
-                    ? Verification.passed(PlanObstacle.CHECKED_BACKUP)
-                    : Verification.unverified(PlanObstacle.BACKUP_HAS_MODULES, modules);
+                    ? Verification.passed(CheckResult.CHECKED_BACKUP)
+                    : Verification.unverified(CopyObstacle.BACKUP_HAS_MODULES, modules);
         } catch (RdbFormatException unread) {
             if (unread.kind() != RdbFormatException.Kind.NEWER) {
                 throw new RefusedException(ShardFile.reason(name, unread));

@@ -23,10 +23,13 @@ import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.HashSlot;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +48,7 @@ public final class DataRestore {
     private static final List<String> REDIRECT_CODES = List.of("MOVED", "ASK", "READONLY");
 
     /** Obstacles that are transient during a failover. */
-    private static final Set<PlanObstacle> TRANSIENT = Set.of(PlanObstacle.NO_OWNER, PlanObstacle.GIVES_NO_ANSWER);
+    private static final Set<ReasonCode> TRANSIENT = Set.of(PlanObstacle.NO_OWNER, StepObstacle.GIVES_NO_ANSWER);
 
     private final TargetCluster cluster;
     private final DataSource data;
@@ -93,7 +96,7 @@ public final class DataRestore {
                 .distinct()
                 .flatMap(holder -> Stream.ofNullable(kept.get(holder)))
                 .reduce(MasterPipeline.Kept::plus)
-                .map(all -> Verification.unverified(PlanObstacle.RESTORE_KEPT, all.keys(), all.example()));
+                .map(all -> Verification.unverified(CopyObstacle.RESTORE_KEPT, all.keys(), all.example()));
     }
 
     /** Asks for an end as soon as possible. */
@@ -162,7 +165,7 @@ public final class DataRestore {
     private static void requirePlannedBackup(PlanStep.RestoreData step, List<BackupFiles.Shard> shards)
             throws IOException {
         if (step.fingerprint().isPresent() && !step.fingerprint().get().equals(BackupFiles.fingerprint(shards))) {
-            throw new RefusedException(PlanObstacle.BACKUP_REPLACED, step.folder());
+            throw new RefusedException(CopyObstacle.BACKUP_REPLACED, step.folder());
         }
     }
 
@@ -202,8 +205,8 @@ public final class DataRestore {
     }
 
     private void waitFor(Reason trouble, long sinceNanos) throws IOException {
-        Reason why = TRANSIENT.contains(trouble.what()) ? trouble : Reason.of(PlanObstacle.TARGET_SAYS, trouble);
-        boolean isTransient = trouble.what() != PlanObstacle.SAID || isRetryable(new NodeReply.Error(trouble.text()));
+        Reason why = TRANSIENT.contains(trouble.what()) ? trouble : Reason.of(StepObstacle.TARGET_SAYS, trouble);
+        boolean isTransient = trouble.what() != StepObstacle.SAID || isRetryable(new NodeReply.Error(trouble.text()));
         if (!isTransient || System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS)) {
             throw new RefusedException(why);
         }
@@ -238,7 +241,7 @@ public final class DataRestore {
             }
         } catch (IOException e) {
             pipelines.values().forEach(MasterPipeline::drop);
-            return Optional.of(Reason.of(PlanObstacle.NO_REPLY, String.valueOf(e.getMessage())));
+            return Optional.of(Reason.of(StepObstacle.NO_REPLY, String.valueOf(e.getMessage())));
         }
         try {
             read(shards, wanted, Arrays.stream(owners).map(pipelines::get).toList(), List.copyOf(pipelines.values()));
@@ -312,7 +315,7 @@ public final class DataRestore {
             }
             if (there < expected) {
                 String file = shard.shard().file().getFileName().toString();
-                return Optional.of(Reason.of(PlanObstacle.RESTORE_LACKS_KEYS, file, there, expected));
+                return Optional.of(Reason.of(CopyObstacle.RESTORE_LACKS_KEYS, file, there, expected));
             }
         }
         return Optional.empty();

@@ -16,8 +16,8 @@ import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.text.KeyName;
 import org.jspecify.annotations.Nullable;
 
@@ -161,7 +161,7 @@ final class MasterPipeline {
 
     /** @param why the connection is of no use any more */
     private void fail(String why) {
-        fail(Reason.of(PlanObstacle.NO_REPLY, why));
+        fail(Reason.of(StepObstacle.NO_REPLY, why));
     }
 
     private void fail(Reason why) {

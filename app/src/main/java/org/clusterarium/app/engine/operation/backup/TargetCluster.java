@@ -23,9 +23,11 @@ import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -104,11 +106,11 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
             NodeId node = masters.get(i).node();
             NodeReply reply = replies.get(i);
             if (reply.text().isEmpty()) {
-                throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(reply));
+                throw new RefusedException(StepObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(reply));
             }
             long keys = NodeInfo.parse(reply.text().orElseThrow()).keys();
             if (keys > 0) {
-                throw new RefusedException(PlanObstacle.RESTORE_NOT_EMPTY, node, keys);
+                throw new RefusedException(CopyObstacle.RESTORE_NOT_EMPTY, node, keys);
             }
         }
     }
@@ -135,7 +137,7 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
                 lacking.add(masters.get(i));
             } else if (!present.equals(code)) {
                 throw new RefusedException(
-                        PlanObstacle.RESTORE_OTHER_CODE, masters.get(i).node(), name);
+                        CopyObstacle.RESTORE_OTHER_CODE, masters.get(i).node(), name);
             }
         }
         return lacking;
@@ -155,11 +157,11 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
             for (int i = 0; i < replies.size(); i++) {
                 if (!replies.get(i).answered()) {
                     throw new RefusedException(
-                            PlanObstacle.GIVES_NO_ANSWER, masters.get(i).node(), Reason.fromReply(replies.get(i)));
+                            StepObstacle.GIVES_NO_ANSWER, masters.get(i).node(), Reason.fromReply(replies.get(i)));
                 }
                 if (!replies.get(i).isOk()) {
                     throw new RefusedException(
-                            PlanObstacle.FUNCTION_NOT_TAKEN,
+                            StepObstacle.FUNCTION_NOT_TAKEN,
                             masters.get(i).node(),
                             code.lines().findFirst().orElse(""),
                             Reason.fromReply(replies.get(i)));

@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.operation.preflight;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
@@ -43,7 +44,7 @@ final class ImportRoom {
                         PlanObstacle.MEMORY_UNKNOWN, step.source().hostAndPort());
             } else if (arriving > room) {
                 throw new RefusedException(
-                        PlanObstacle.IMPORT_EVICTS, master.id(), room >> 20, Math.max(1, arriving >> 20));
+                        CopyObstacle.IMPORT_EVICTS, master.id(), room >> 20, Math.max(1, arriving >> 20));
             }
         }
     }

@@ -27,6 +27,7 @@ import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -38,6 +39,7 @@ import org.clusterarium.model.plan.Premises;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SoleSurvivor;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -107,7 +109,7 @@ public final class Preflight {
         try {
             cluster.requireNoOtherCode(DataRestore.functions(step));
         } catch (IOException | RdbFormatException e) {
-            throw new RefusedException(PlanObstacle.SAID, String.valueOf(e.getMessage()));
+            throw new RefusedException(StepObstacle.SAID, String.valueOf(e.getMessage()));
         }
     }
 
@@ -194,7 +196,7 @@ public final class Preflight {
                         .map(node -> runId(gateway, node.address()))
                         .orElse(""));
         if (!restarts.isEmpty()) {
-            throw new RefusedException(PlanObstacle.FITS_NO_MORE, restarts);
+            throw new RefusedException(Drift.FITS_NO_MORE, restarts);
         }
     }
 
@@ -212,7 +214,7 @@ public final class Preflight {
         PlanStaleness staleness = PlanStaleness.of(plan, MergedView.of(views), answering(views)::contains);
         if (staleness.isBlocking()) {
             throw new RefusedException(
-                    PlanObstacle.FITS_NO_MORE,
+                    Drift.FITS_NO_MORE,
                     staleness.differences().stream()
                             .filter(PlanStaleness.Difference::blocking)
                             .map(PlanStaleness.Difference::reason)

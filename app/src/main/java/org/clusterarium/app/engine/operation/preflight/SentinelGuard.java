@@ -16,9 +16,10 @@ import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -65,14 +66,14 @@ final class SentinelGuard {
                 repointed.add(replicate.node());
             }
         }
-        promoted.forEach(node -> require(gateway, now, node, PlanObstacle.SENTINEL_PROMOTES));
+        promoted.forEach(node -> require(gateway, now, node, SentinelObstacle.SENTINEL_PROMOTES));
         for (NodeId node : repointed) {
             boolean isMaster = now.node(node).filter(ClusterNode::isMaster).isPresent();
-            require(gateway, now, node, isMaster ? PlanObstacle.SENTINEL_DEMOTES : PlanObstacle.SENTINEL_LEADS);
+            require(gateway, now, node, isMaster ? SentinelObstacle.SENTINEL_DEMOTES : SentinelObstacle.SENTINEL_LEADS);
         }
     }
 
-    private static void require(ClusterGateway gateway, ClusterTopology now, NodeId node, PlanObstacle obstacle) {
+    private static void require(ClusterGateway gateway, ClusterTopology now, NodeId node, ReasonCode obstacle) {
         now.node(node)
                 .flatMap(server -> SentinelFinder.hosts(
                                 ServerQuery.send(gateway, server.address(), List.of(CONNECTIONS))
@@ -108,7 +109,10 @@ final class SentinelGuard {
             PromotionCheck trial = asked.getValue();
             if (!trial.denied().isEmpty()) {
                 throw new RefusedException(
-                        PlanObstacle.SENTINELS_LACK_RIGHTS, asked.getKey().hostAndPort(), trial.user(), trial.grant());
+                        SentinelObstacle.SENTINELS_LACK_RIGHTS,
+                        asked.getKey().hostAndPort(),
+                        trial.user(),
+                        trial.grant());
             }
         }
     }
@@ -121,7 +125,7 @@ final class SentinelGuard {
                 if (replicas.isUnknownCommand()
                         || replicas instanceof NodeReply.Error error && error.forbidsCommand()) {
                     throw new RefusedException(
-                            PlanObstacle.SERVERS_UNLISTED, reset.sentinel().hostAndPort());
+                            SentinelObstacle.SERVERS_UNLISTED, reset.sentinel().hostAndPort());
                 }
                 List<String> lost = namedMaster(gateway, reset.sentinel(), reset.name()).stream()
                         .flatMap(present -> SentinelReplyParser.replicas(replicas).stream()
@@ -129,7 +133,8 @@ final class SentinelGuard {
                         .map(replica -> replica.instance().address().hostAndPort())
                         .toList();
                 if (!lost.isEmpty()) {
-                    throw new RefusedException(PlanObstacle.SERVER_FORGOTTEN, String.join(", ", lost), reset.name());
+                    throw new RefusedException(
+                            SentinelObstacle.SERVER_FORGOTTEN, String.join(", ", lost), reset.name());
                 }
             }
         }
@@ -145,7 +150,7 @@ final class SentinelGuard {
                         .filter(now -> !now.equals(remove.master().hostAndPort()))
                         .ifPresent(now -> {
                             throw new RefusedException(
-                                    PlanObstacle.SENTINEL_HAS_SWITCHED,
+                                    SentinelObstacle.SENTINEL_HAS_SWITCHED,
                                     remove.sentinel().hostAndPort(),
                                     now);
                         });

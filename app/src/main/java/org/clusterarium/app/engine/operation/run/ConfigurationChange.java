@@ -14,6 +14,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.investigate.ConfigurationComparison;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ConfigObstacle;
 import org.clusterarium.model.plan.ConfigurationPlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -68,7 +69,7 @@ public final class ConfigurationChange {
         if (before.isEmpty() && !withoutConfig.isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_COMMAND, withoutConfig.getFirst(), "config");
         } else if (before.isEmpty() && unreached.isEmpty()) {
-            throw new RefusedException(PlanObstacle.NO_SUCH_OPTION, option);
+            throw new RefusedException(ConfigObstacle.NO_SUCH_OPTION, option);
         }
         unreached.addAll(withoutOption);
         Plan plan = ConfigurationPlanner.plan(picture, option, value, before).withUnreached(unreached);

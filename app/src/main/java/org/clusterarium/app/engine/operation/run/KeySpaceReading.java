@@ -15,7 +15,7 @@ import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyOrigin;
 import org.clusterarium.model.keyspace.ReadingProgress;
 import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
@@ -65,7 +65,7 @@ final class KeySpaceReading {
         ShardReaders shards = ShardReaders.of(picture, named);
         if (!shards.unread().isEmpty()) {
             throw new RefusedException(
-                    PlanObstacle.NO_REPLICA_TO_READ,
+                    CopyObstacle.NO_REPLICA_TO_READ,
                     shards.unread().stream()
                             .map(master -> master.address().hostAndPort())
                             .collect(Collectors.joining(", ")));

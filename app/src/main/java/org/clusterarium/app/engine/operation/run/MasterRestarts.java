@@ -13,8 +13,9 @@ import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
@@ -59,7 +60,7 @@ public final class MasterRestarts {
         firstMoves(state).forEach((master, step) -> {
             boolean hasRestarted = infoAfterRestart(state, now, master).isPresent();
             if (hasRestarted || withReplaced && isReplacedTarget(state, now, master)) {
-                doubts.put(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, master), step);
+                doubts.put(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, master), step);
             }
         });
         return doubts;
@@ -78,7 +79,7 @@ public final class MasterRestarts {
             if (infoAfterRestart(state, now, source)
                     .filter(info -> !info.startedEmpty())
                     .isPresent()) {
-                Reason why = Reason.of(PlanObstacle.UNDO_REVIVES, source);
+                Reason why = Reason.of(Leftover.UNDO_REVIVES, source);
                 throw new RefusedException(
                         why.text()
                                 + ", with cluster resume. Then run cluster fix, and move the slots back with a new plan.",

@@ -36,8 +36,9 @@ import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -153,7 +154,7 @@ public final class OperationRun implements AutoCloseable {
             // interrupted moves cannot be verified: the names and counts of their keys were lost with the process
             begun.stream()
                     .filter(step -> step.move().isPresent())
-                    .forEach(step -> run.markUnverified(step.number(), Reason.of(PlanObstacle.CHECK_INTERRUPTED)));
+                    .forEach(step -> run.markUnverified(step.number(), Reason.of(CheckResult.CHECK_INTERRUPTED)));
             if (!begun.isEmpty()) {
                 journal.append(new OperationEvent.Interrupted(), System.currentTimeMillis());
                 run.state = run.state.after(new OperationEvent.Interrupted());
@@ -377,7 +378,7 @@ public final class OperationRun implements AutoCloseable {
             return nextAttempt(views.get()).run();
         } catch (RefusedException refused) {
             // the old master woke up before its successor could claim its slots, so the first failure stands
-            if (refused.reason().what() == PlanObstacle.LOST_NODE_ANSWERS) {
+            if (refused.reason().what() == Drift.LOST_NODE_ANSWERS) {
                 noteTakenSlots(unfinished(failed.now()).views());
                 return state;
             }

@@ -37,8 +37,9 @@ import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.operation.RolePin;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -326,15 +327,15 @@ public final class OperationRunner {
         boolean isLeftOut = known != null && known.verdict() == StepAdvice.Verdict.NOT_NEEDED;
         if (isLeftOut && step.step() instanceof PlanStep.Reset reset) {
             // the node is down, and still takes itself for a member when it returns
-            return Verification.unverified(PlanObstacle.FORGOTTEN_ONLY, reset.node());
+            return Verification.unverified(Leftover.FORGOTTEN_ONLY, reset.node());
         } else if (isLeftOut
                 && step.step() instanceof PlanStep.Replicate(var replica, var master)
                 && !context.now().isUsable(replica)) {
-            return Verification.unverified(PlanObstacle.REPLICA_NOT_MOVED, replica, master);
+            return Verification.unverified(Leftover.REPLICA_NOT_MOVED, replica, master);
         }
         return step.move().isPresent() && !checkedAgain.contains(step.number())
-                ? Verification.unverified(PlanObstacle.CHECK_FOUND_DONE)
-                : Verification.passed(PlanObstacle.CHECKED_VIEWS);
+                ? Verification.unverified(CheckResult.CHECK_FOUND_DONE)
+                : Verification.passed(CheckResult.CHECKED_VIEWS);
     }
 
     private void start(int number, PlanStep planned) {

@@ -30,6 +30,7 @@ import org.clusterarium.model.operation.Recovery;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Rollbacks;
 import org.clusterarium.model.operation.UnfinishedOperation;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
@@ -479,7 +480,7 @@ public final class OperationService implements SessionWork {
                 return path;
             }
         }
-        throw new RefusedException(PlanObstacle.NOT_LEFT, id);
+        throw new RefusedException(Leftover.NOT_LEFT, id);
     }
 
     private synchronized Optional<OperationRun> currentRun() {

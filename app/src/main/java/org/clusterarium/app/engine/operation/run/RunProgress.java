@@ -14,8 +14,8 @@ import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,7 +229,7 @@ final class RunProgress implements OperationListener {
                 byServers,
                 isRunning && last.waitsForPerson(),
                 last.awaited()
-                        .or(() -> Optional.of(Reason.of(PlanObstacle.NOTHING_MOVES))
+                        .or(() -> Optional.of(Reason.of(StepObstacle.NOTHING_MOVES))
                                 .filter(any -> isStalled)),
                 problem);
     }

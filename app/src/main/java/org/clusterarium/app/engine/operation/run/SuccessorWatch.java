@@ -18,9 +18,9 @@ import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Succession;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlannedNode;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -69,8 +69,8 @@ record SuccessorWatch(
                     return Optional.empty();
                 }
                 Optional<NodeId> awaited = succession.get().awaited();
-                listener.accept(awaited.map(master -> Reason.of(PlanObstacle.HEIR_MISSING, master))
-                        .orElseGet(() -> Reason.of(PlanObstacle.HEIR_NOT_READY)));
+                listener.accept(awaited.map(master -> Reason.of(StepObstacle.HEIR_MISSING, master))
+                        .orElseGet(() -> Reason.of(StepObstacle.HEIR_NOT_READY)));
                 if (awaited.isEmpty() && RecoveryAdvisor.advise(state, views).canResume()) {
                     return Optional.of(views);
                 }

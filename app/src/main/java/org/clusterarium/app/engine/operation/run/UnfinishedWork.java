@@ -35,6 +35,8 @@ import org.clusterarium.model.operation.SlotSituation;
 import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.AtomicObstacle;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -42,6 +44,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -133,9 +136,9 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         List<Reason> doubts = new ArrayList<>(restarts.doubts(state, now, true).keySet());
         doubts.addAll(state.lastingDoubts());
         recovery.left().stream()
-                .filter(why -> why.what() == PlanObstacle.WRITES_NOT_PAUSED)
+                .filter(why -> why.what() == CheckResult.WRITES_NOT_PAUSED)
                 .forEach(doubts::add);
-        state.losses().forEach(loss -> doubts.add(Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
+        state.losses().forEach(loss -> doubts.add(Reason.of(CheckResult.CHECK_EARLIER_LOSS, loss)));
         recovery.steps().stream()
                 .filter(advice -> advice.step().move().isPresent())
                 .forEach(advice -> doubts.addAll(advice.doubts(state.operation().before(), now)));
@@ -227,7 +230,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         }
         return failingOver.stream()
                 .filter(this::isFailingOver)
-                .map(master -> Reason.of(PlanObstacle.FAILOVER_GOES_ON, master.id()))
+                .map(master -> Reason.of(StepObstacle.FAILOVER_GOES_ON, master.id()))
                 .toList();
     }
 
@@ -280,7 +283,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                     open = open.minus(SlotSet.ofSlots(List.of(slot)));
                 }
             } catch (RefusedException refused) {
-                staying.add(Reason.of(PlanObstacle.COPIES_STAY, open.toString(), target, refused.reason()));
+                staying.add(Reason.of(Leftover.COPIES_STAY, open.toString(), target, refused.reason()));
             }
         });
         // removing the copies has also closed their slots. Servers outside a cluster have no views to ask for
@@ -340,7 +343,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
         for (NodeReply reply : replies) {
             if (!reply.isOk()) {
                 throw new RefusedException(
-                        reply.answered() ? PlanObstacle.TAKES_IT_NOT : PlanObstacle.GIVES_NO_ANSWER,
+                        reply.answered() ? StepObstacle.TAKES_IT_NOT : StepObstacle.GIVES_NO_ANSWER,
                         target,
                         Reason.fromReply(reply));
             }

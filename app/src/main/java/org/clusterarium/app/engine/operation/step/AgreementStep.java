@@ -20,10 +20,10 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Agreement;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -178,7 +178,7 @@ final class AgreementStep implements Step {
                 agreement.missing().or(() -> notServing(views, replies.subList(nodes.size(), replies.size())));
         lastMissing = missing.or(() -> lastMissing);
         io.progress().awaited = lastMissing
-                .filter(reason -> seconds >= (reason.what() == PlanObstacle.NOT_ACCEPTED ? REFUSAL_SECONDS : 1))
+                .filter(reason -> seconds >= (reason.what() == StepObstacle.NOT_ACCEPTED ? REFUSAL_SECONDS : 1))
                 .map(reason -> Agreement.withTimeLeft(reason, seconds));
         return new Poll(views, agreement, missing);
     }
@@ -240,7 +240,7 @@ final class AgreementStep implements Step {
                     .text()
                     .filter(text -> !ClusterInfo.parse(text).ok())
                     .isPresent()) {
-                return Optional.of(Reason.of(PlanObstacle.SERVES_NOT_YET, nodes.get(i)));
+                return Optional.of(Reason.of(StepObstacle.SERVES_NOT_YET, nodes.get(i)));
             }
         }
         return Optional.empty();

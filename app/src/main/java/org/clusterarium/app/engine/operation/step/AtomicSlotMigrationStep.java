@@ -23,6 +23,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -147,7 +148,7 @@ final class AtomicSlotMigrationStep implements Step {
                 NodeId silent = hasSource ? whole.target() : whole.source();
                 NodeReply reply = views.get(hasSource ? 1 : 0);
                 requireNotDead(io, silent, reply);
-                retry(io, deadline, Reason.of(PlanObstacle.HIDES_ITS_VIEW, silent, Reason.fromReply(reply)));
+                retry(io, deadline, Reason.of(StepObstacle.HIDES_ITS_VIEW, silent, Reason.fromReply(reply)));
                 continue;
             }
             ClusterNode source = itself(views.get(0), whole.source());
@@ -158,7 +159,7 @@ final class AtomicSlotMigrationStep implements Step {
             // a source whose last slot has left may be a replica of the target by now
             if (!target.isMaster() || !source.isMaster() && !left.isEmpty()) {
                 throw new RefusedException(
-                        PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
+                        StepObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
             }
             requireNoSuccessor(io);
             SlotSet claimedByBoth = whole.slots().and(target.slots()).and(source.slots());
@@ -178,7 +179,7 @@ final class AtomicSlotMigrationStep implements Step {
                 && io.views(List.of(context.addressOf(whole.source()))).stream()
                         .anyMatch(view -> context.isReplaced(whole.target(), view.topology()))) {
             throw new RefusedException(
-                    arrivedSlots > 0 ? AtomicObstacle.IMPORT_WOKE : PlanObstacle.NO_MASTER_ANY_MORE, whole.target());
+                    arrivedSlots > 0 ? AtomicObstacle.IMPORT_WOKE : StepObstacle.NO_MASTER_ANY_MORE, whole.target());
         }
     }
 
@@ -190,7 +191,7 @@ final class AtomicSlotMigrationStep implements Step {
                 && !context.replicasOf(end).isEmpty()
                 && io.views(List.of(context.addressOf(other))).stream()
                         .anyMatch(view -> context.hasFailedOver(end, view.topology()))) {
-            throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, end);
+            throw new RefusedException(StepObstacle.NO_MASTER_ANY_MORE, end);
         }
     }
 
@@ -267,7 +268,7 @@ final class AtomicSlotMigrationStep implements Step {
             failure = Optional.of(Reason.of(
                             AtomicObstacle.MIGRATION_HOPELESS,
                             ours.retries(),
-                            Reason.of(PlanObstacle.SAID, ours.message())))
+                            Reason.of(StepObstacle.SAID, ours.message())))
                     .filter(any -> isHopeless);
             isCancelled = true;
             io.ask(move.node(), move.cancel(ours.name()));
@@ -296,21 +297,21 @@ final class AtomicSlotMigrationStep implements Step {
                                 !task.message().isEmpty() && !task.message().equals(ours.message()))
                         .stream()
                         .map(task -> Reason.of(
-                                PlanObstacle.NODE_SAYS,
+                                StepObstacle.NODE_SAYS,
                                 move.otherNode(),
-                                Reason.of(PlanObstacle.SAID, task.message())));
+                                Reason.of(StepObstacle.SAID, task.message())));
         Reason words = Reason.of(
                 AtomicObstacle.MIGRATION_GIVEN_UP,
-                Stream.concat(Stream.of(Reason.of(PlanObstacle.SAID, ours.message())), more)
+                Stream.concat(Stream.of(Reason.of(StepObstacle.SAID, ours.message())), more)
                         .toList());
         if (theirs.filter(ServerTask::isUnreadable).isPresent()) {
             throw new RefusedException(AtomicObstacle.MIGRATION_UNREADABLE, words);
         } else if (ours.message().contains("NOAUTH") || ours.message().contains("WRONGPASS")) {
             // the servers log in to each other as replicas do, which their message does not say
             Reason login = Reason.of(PlanObstacle.LOGS_IN_OTHERWISE, move.otherNode());
-            throw new RefusedException(PlanObstacle.SAID, List.of(words, login));
+            throw new RefusedException(StepObstacle.SAID, List.of(words, login));
         } else if (words.all()
-                .noneMatch(one -> one.what() == PlanObstacle.SAID && AtomicMove.isTransient(one.text()))) {
+                .noneMatch(one -> one.what() == StepObstacle.SAID && AtomicMove.isTransient(one.text()))) {
             throw new RefusedException(words);
         }
         return words;
@@ -319,7 +320,7 @@ final class AtomicSlotMigrationStep implements Step {
     /** Waits for the next attempt, or fails when the attempts or the time are used up. */
     private void retry(StepIo io, Deadline deadline, Reason complaint) {
         if (starts >= MAX_STARTS) {
-            throw new RefusedException(PlanObstacle.ATTEMPTS, complaint, starts);
+            throw new RefusedException(StepObstacle.ATTEMPTS, complaint, starts);
         } else if (isGivenUp(whole.source()) || isGivenUp(whole.target())) {
             throw new RefusedException(complaint);
         } else if (mayBeRunning && !deadline.isOver()) {

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 
 /**
  * {@link PlanStep.AwaitClients}: waits until the server's count of MOVED replies stops growing.
@@ -37,7 +37,7 @@ record AwaitClientsStep(PlanStep.AwaitClients step) implements Step {
             moved = moved(io);
             if (!moved.equals(before)) {
                 quiet.restart();
-                io.progress().awaited = Optional.of(Reason.of(PlanObstacle.CLIENTS_ASK, step.node(), seconds));
+                io.progress().awaited = Optional.of(Reason.of(StepObstacle.CLIENTS_ASK, step.node(), seconds));
             }
         }
     }

@@ -14,11 +14,15 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
@@ -48,8 +52,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
     public void run(StepIo io) {
         Optional<NodeInfo> replica = awaitSync(io);
         if (replica.isEmpty()) {
-            io.progress()
-                    .doubt(Verification.unverified(PlanObstacle.FORMER_MASTER_DOWN, step.master(), step.replica()));
+            io.progress().doubt(Verification.unverified(CheckResult.FORMER_MASTER_DOWN, step.master(), step.replica()));
             return;
         }
         blocker().lift(io);
@@ -113,20 +116,20 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                     && !followsInCluster(io)) {
                 // the cluster has replaced the master, so waiting cannot help
                 blocker().lift(io);
-                throw new RefusedException(PlanObstacle.MASTER_GONE, step.master());
+                throw new RefusedException(Drift.MASTER_GONE, step.master());
             }
             goalOffset = isLinked && goalOffset < 0 ? master.orElseThrow().replicationOffset() : goalOffset;
             if (!isLinked || replica.orElseThrow().replicationOffset() < goalOffset) {
-                PlanObstacle what =
-                        isSyncing(replica, master, attempt) ? PlanObstacle.STILL_COPIES : PlanObstacle.NO_LINK;
-                if (what == PlanObstacle.STILL_COPIES) {
+                ReasonCode what =
+                        isSyncing(replica, master, attempt) ? StepObstacle.STILL_COPIES : StepObstacle.NO_LINK;
+                if (what == StepObstacle.STILL_COPIES) {
                     deadline.restart();
                 }
                 deadline.retry(whyWaiting(what, replies));
             } else if (followsThisMaster(io, replica.orElseThrow(), master.orElseThrow())) {
                 return replica;
             } else {
-                deadline.retry(Reason.of(PlanObstacle.FOLLOWS_NOT, step.replica()));
+                deadline.retry(Reason.of(StepObstacle.FOLLOWS_NOT, step.replica()));
             }
         }
     }
@@ -153,12 +156,12 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
 
     /** A failover is complete even if its former master has migrated. Other plans need the replica at the planned master, and waiting cannot help. */
     private void acceptMigration(StepIo io) {
-        Verification moved = Verification.passed(PlanObstacle.CHECKED_MIGRATED, step.replica());
+        Verification moved = Verification.passed(CheckResult.CHECKED_MIGRATED, step.replica());
         if (context.plan().kind() != PlanKind.FAILOVER) {
             blocker().lift(io);
             throw new RefusedException(
-                    PlanObstacle.SAID,
-                    List.of(Reason.of(PlanObstacle.REPLICA_GONE, step.replica(), step.master()), moved.what()));
+                    StepObstacle.SAID,
+                    List.of(Reason.of(Drift.REPLICA_GONE, step.replica(), step.master()), moved.what()));
         }
         io.progress().verifications = List.of(moved);
     }
@@ -193,12 +196,12 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
     }
 
     /** @param replies to INFO, of the replica and of the master */
-    private Reason whyWaiting(PlanObstacle what, List<NodeReply> replies) {
+    private Reason whyWaiting(ReasonCode what, List<NodeReply> replies) {
         if (!replies.get(1).answered()) {
-            return Reason.of(PlanObstacle.MASTER_GONE, step.master());
+            return Reason.of(Drift.MASTER_GONE, step.master());
         }
         return replies.get(0).answered()
                 ? Reason.of(what, step.replica(), step.master())
-                : Reason.of(PlanObstacle.GIVES_NO_ANSWER, step.replica(), Reason.fromReply(replies.get(0)));
+                : Reason.of(StepObstacle.GIVES_NO_ANSWER, step.replica(), Reason.fromReply(replies.get(0)));
     }
 }

@@ -9,10 +9,10 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -66,7 +66,7 @@ record AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) implement
         for (NodeId node : nodes) {
             NodeAddress address = context.addressOf(node);
             if (loners.stream().anyMatch(alone -> !alone.id().equals(node) && isAt(alone, address))) {
-                throw new RefusedException(PlanObstacle.NEW_ID, address.hostAndPort());
+                throw new RefusedException(StepObstacle.NEW_ID, address.hostAndPort());
             }
         }
     }
@@ -79,14 +79,14 @@ record AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) implement
 
     private static Optional<Reason> missing(NodeId node, NodeReply info, List<ClusterTopology> views) {
         if (info.text().isEmpty()) {
-            return Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(info)));
+            return Optional.of(Reason.of(StepObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(info)));
         }
         NodeInfo parsed = NodeInfo.parse(info.text().get());
         if (!parsed.master() && !parsed.masterLinkUp()) {
-            return Optional.of(Reason.of(PlanObstacle.NOT_BACK_IN_SYNC, node));
+            return Optional.of(Reason.of(StepObstacle.NOT_BACK_IN_SYNC, node));
         }
         boolean isBack = views.stream().allMatch(view -> view.isUsable(node));
-        return isBack ? Optional.empty() : Optional.of(Reason.of(PlanObstacle.NOT_BACK, node));
+        return isBack ? Optional.empty() : Optional.of(Reason.of(StepObstacle.NOT_BACK, node));
     }
 
     /** Returns why a server is not ready; empty if it answers and has loaded its data. */
@@ -98,6 +98,6 @@ record AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) implement
         return info.text().isPresent() && !isLoading
                 ? Optional.empty()
                 : Optional.of(
-                        Reason.of(PlanObstacle.GIVES_NO_ANSWER, node, isLoading ? "LOADING" : Reason.fromReply(info)));
+                        Reason.of(StepObstacle.GIVES_NO_ANSWER, node, isLoading ? "LOADING" : Reason.fromReply(info)));
     }
 }

@@ -14,9 +14,11 @@ import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.plan.BackupPlanner;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.CopyObstacle;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterNode;
@@ -42,7 +44,7 @@ final class BackupStep {
             } catch (RefusedException refused) {
                 throw refused;
             } catch (IOException | IllegalStateException | CommandRefusedException e) {
-                throw new RefusedException(PlanObstacle.BACKUP_UNWRITABLE, String.valueOf(e.getMessage()));
+                throw new RefusedException(CopyObstacle.BACKUP_UNWRITABLE, String.valueOf(e.getMessage()));
             }
         });
     }
@@ -59,7 +61,7 @@ final class BackupStep {
             try {
                 save(io);
             } catch (RefusedException refused) {
-                if (refused.reason().what() != PlanObstacle.DUMP_WOULD_STAY) {
+                if (refused.reason().what() != CopyObstacle.DUMP_WOULD_STAY) {
                     throw refused;
                 }
                 TemporarySetting diskless = new TemporarySetting(step.node(), RdbDownload.DISKLESS_SYNC);
@@ -82,7 +84,7 @@ final class BackupStep {
             NodeAddress read = context.addressOf(step.node());
             NodeAddress master = context.addressOf(step.master());
             if (!context.servers().data().hasRealData()) {
-                io.progress().verifications = List.of(Verification.passed(PlanObstacle.CHECKED_SIMULATED));
+                io.progress().verifications = List.of(Verification.passed(CheckResult.CHECKED_SIMULATED));
                 return;
             }
             requireNoRestart(io);
@@ -98,7 +100,7 @@ final class BackupStep {
                 }
                 return context.plan().kind() == PlanKind.BACKUP
                         ? List.of(result)
-                        : List.of(result, Verification.passed(PlanObstacle.CHECKED_SAVED_FIRST, folder));
+                        : List.of(result, Verification.passed(CheckResult.CHECKED_SAVED_FIRST, folder));
             });
         }
 
@@ -110,7 +112,7 @@ final class BackupStep {
                                 .filter(runId -> InfoReply.of(io.ask(node.id(), StepIo.INFO))
                                         .showsLossyRestart(runId))
                                 .isPresent()) {
-                    throw new RefusedException(PlanObstacle.RESTARTED_SINCE, node.id());
+                    throw new RefusedException(Drift.RESTARTED_SINCE, node.id());
                 }
             }
         }
@@ -146,7 +148,7 @@ final class BackupStep {
                             .filter(same -> same.isMaster() && same.configEpoch() != master.configEpoch())
                             .isPresent());
             if (hasOpenSlots || hasNewEpoch || !slotsPerMaster(now).equals(slotsPerMaster(before))) {
-                throw new RefusedException(PlanObstacle.BACKUP_TORN);
+                throw new RefusedException(CopyObstacle.BACKUP_TORN);
             }
             return now;
         }

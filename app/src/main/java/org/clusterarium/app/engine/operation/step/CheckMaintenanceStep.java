@@ -5,9 +5,11 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 
 /** Ends a maintenance: doubts the result for each server that is silent, or lacks its planned role or most of its keys. A failure between two steps makes none of them fail. */
@@ -34,14 +36,14 @@ public record CheckMaintenanceStep() implements Step {
             } else {
                 io.progress()
                         .doubt(Verification.unverified(
-                                PlanObstacle.GIVES_NO_ANSWER, node.id(), Reason.fromReply(reply)));
+                                StepObstacle.GIVES_NO_ANSWER, node.id(), Reason.fromReply(reply)));
             }
         }
     }
 
     private static void compare(StepIo io, ClusterNode planned, NodeInfo now) {
         if (now.master() != planned.isMaster()) {
-            io.progress().doubt(PlanObstacle.ROLE_CHANGED, planned.id());
+            io.progress().doubt(Drift.ROLE_CHANGED, planned.id());
         }
         // half, because keys expire during a long maintenance. A replica has no keys while it loads a copy
         new RestartCheck(io.context().notes(), "")
@@ -49,6 +51,6 @@ public record CheckMaintenanceStep() implements Step {
                 .filter(before -> 2 * now.keys() < before.keys() && (now.master() || now.masterLinkUp()))
                 .ifPresent(before -> io.progress()
                         .doubt(Verification.unverified(
-                                PlanObstacle.FEWER_AFTER_WORK, planned.id(), before.keys(), now.keys())));
+                                CheckResult.FEWER_AFTER_WORK, planned.id(), before.keys(), now.keys())));
     }
 }

@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -64,7 +65,7 @@ final class ClaimSlotsStep extends SlotTableStep {
         for (NodeView own : io.views(owners)) {
             if (!own.topology().slotsOf(own.observer()).and(slots()).isEmpty()
                     && !own.observer().equals(node())) {
-                throw new RefusedException(PlanObstacle.LOST_NODE_ANSWERS, own.observer());
+                throw new RefusedException(Drift.LOST_NODE_ANSWERS, own.observer());
             }
         }
     }
@@ -73,7 +74,7 @@ final class ClaimSlotsStep extends SlotTableStep {
     @Override
     public void run(StepIo io) {
         super.run(io);
-        io.require(node(), PlanObstacle.SETS_NO_EPOCH, BUMP);
+        io.require(node(), StepObstacle.SETS_NO_EPOCH, BUMP);
         super.run(io);
     }
 }

@@ -6,11 +6,13 @@ import java.util.function.Function;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -32,7 +34,7 @@ record CommandStep(
                 List.of(command),
                 List.of(),
                 reply -> failureUnless(
-                        reply.answered(), PlanObstacle.REFUSES, step.node(), command.words(), Reason.fromReply(reply)));
+                        reply.answered(), StepObstacle.REFUSES, step.node(), command.words(), Reason.fromReply(reply)));
     }
 
     static Step of(StepContext context, PlanStep.Detach step) {
@@ -40,7 +42,7 @@ record CommandStep(
                 context.routes().addressOf(step.node()),
                 ServerRole.becomeMaster(),
                 List.of("replicaof", "info"),
-                reply -> failureUnless(reply.isOk(), PlanObstacle.NOT_DETACHED, step.node(), Reason.fromReply(reply)));
+                reply -> failureUnless(reply.isOk(), StepObstacle.NOT_DETACHED, step.node(), Reason.fromReply(reply)));
     }
 
     static Step of(SentinelStep.Monitor step) {
@@ -69,18 +71,18 @@ record CommandStep(
         return new CommandStep(sentinel, List.of(NodeCommand.of("SENTINEL", words)), List.of(), reply -> {
             boolean isDone =
                     reply.isOk() || !alreadyDone.isEmpty() && reply.complaint().contains(alreadyDone);
-            PlanObstacle what = reply.answered() ? PlanObstacle.SENTINEL_REFUSES : PlanObstacle.GIVES_NO_ANSWER;
+            ReasonCode what = reply.answered() ? SentinelObstacle.SENTINEL_REFUSES : StepObstacle.GIVES_NO_ANSWER;
             boolean isNameRefused = reply.complaint().contains("Invalid IP address");
             // only a Sentinel that has resolve-hostnames mentions names
-            PlanObstacle nameHint = reply.complaint().contains("hostname")
-                    ? PlanObstacle.SENTINEL_NEEDS_IP
-                    : PlanObstacle.SENTINEL_TAKES_ONLY_IP;
+            ReasonCode nameHint = reply.complaint().contains("hostname")
+                    ? SentinelObstacle.SENTINEL_NEEDS_IP
+                    : SentinelObstacle.SENTINEL_TAKES_ONLY_IP;
             return failureUnless(
                     isDone, isNameRefused ? nameHint : what, sentinel.hostAndPort(), Reason.fromReply(reply));
         });
     }
 
-    private static Optional<Reason> failureUnless(boolean isDone, PlanObstacle what, Object... facts) {
+    private static Optional<Reason> failureUnless(boolean isDone, ReasonCode what, Object... facts) {
         return isDone ? Optional.empty() : Optional.of(Reason.of(what, facts));
     }
 

@@ -12,10 +12,12 @@ import org.clusterarium.model.operation.SettingTrial;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.ConfigObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.Configure}. A server without a file, or whose file this user may not write, keeps the value until it restarts. */
@@ -30,7 +32,7 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
         Optional<SettingTrial> trial = step.isTrial()
                 ? Optional.of(new SettingTrial(io.ask(step.node(), SettingTrial.QUESTIONS)))
                 : Optional.empty();
-        io.require(step.node(), PlanObstacle.TAKES_IT_NOT, set(step.value()));
+        io.require(step.node(), StepObstacle.TAKES_IT_NOT, set(step.value()));
         trial.ifPresent(before -> watch(io, before));
         if (step.parameter().equals("appendonly")) {
             awaitAof(io);
@@ -70,7 +72,7 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
                 io.ask(step.node(), List.of(set(step.before()), NodeCommand.of("CONFIG", "GET", step.parameter())));
         boolean isBack = ServerQuery.settings(List.of(replies.getLast())).containsValue(step.before());
         return new RefusedException(
-                isBack ? PlanObstacle.TRIAL_UNDONE : PlanObstacle.TRIAL_NOT_UNDONE,
+                isBack ? ConfigObstacle.TRIAL_UNDONE : ConfigObstacle.TRIAL_NOT_UNDONE,
                 step.node(),
                 step.parameter(),
                 harm);
@@ -85,12 +87,12 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
             boolean isWriting = info.number("aof_rewrite_in_progress").orElse(1) == 1;
             boolean isScheduled = info.number("aof_rewrite_scheduled").orElse(1) == 1;
             if (isOn && !isWriting && info.text("aof_last_bgrewrite_status").equals(Optional.of("err"))) {
-                Reason unwritten = Reason.of(PlanObstacle.AOF_UNWRITTEN, step.node());
+                Reason unwritten = Reason.of(ConfigObstacle.AOF_UNWRITTEN, step.node());
                 throw step.isTrial() ? undo(io, unwritten) : new RefusedException(unwritten);
             } else if (!isOn || !isWriting && !isScheduled) {
                 return;
             }
-            deadline.retry(Reason.of(PlanObstacle.AOF_PENDING, step.node()));
+            deadline.retry(Reason.of(ConfigObstacle.AOF_PENDING, step.node()));
         }
     }
 
@@ -101,14 +103,14 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
         List<NodeId> node = List.of(step.node());
         // CONFIG REWRITE would also save an appendonly that has no file yet
         if (found.contains(WriteObstacle.AOF_REWRITE) || found.contains(WriteObstacle.AOF_MISSING)) {
-            return Verification.passed(PlanObstacle.CHECKED_REWRITE_SKIPPED, node);
+            return Verification.passed(CheckResult.CHECKED_REWRITE_SKIPPED, node);
         }
         NodeReply written = io.ask(step.node(), ServerRole.CONFIG_REWRITE);
         if (written.isOk()) {
-            return Verification.passed(PlanObstacle.CHECKED_REWRITE, 1L);
+            return Verification.passed(CheckResult.CHECKED_REWRITE, 1L);
         }
         return info.hasConfigFile().orElse(true)
-                ? Verification.passed(PlanObstacle.CHECKED_NO_REWRITE, node, Reason.fromReply(written))
-                : Verification.passed(PlanObstacle.CHECKED_NO_FILE, node);
+                ? Verification.passed(CheckResult.CHECKED_NO_REWRITE, node, Reason.fromReply(written))
+                : Verification.passed(CheckResult.CHECKED_NO_FILE, node);
     }
 }

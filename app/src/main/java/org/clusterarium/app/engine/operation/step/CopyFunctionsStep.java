@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import org.clusterarium.app.engine.operation.ServerFeatures;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 
 /**
  * {@link PlanStep.CopyFunctions}. Copies source code, because only the same or a later version can read FUNCTION DUMP.
@@ -34,7 +34,7 @@ record CopyFunctionsStep(PlanStep.CopyFunctions step) implements Step {
         for (int i = 0; i < replies.size(); i++) {
             if (!replies.get(i).isOk()) {
                 throw new RefusedException(
-                        PlanObstacle.FUNCTION_NOT_TAKEN, step.node(), names.get(i), Reason.fromReply(replies.get(i)));
+                        StepObstacle.FUNCTION_NOT_TAKEN, step.node(), names.get(i), Reason.fromReply(replies.get(i)));
             }
         }
     }
@@ -45,7 +45,7 @@ record CopyFunctionsStep(PlanStep.CopyFunctions step) implements Step {
         boolean mayNotAsk =
                 atSource instanceof NodeReply.Error refusal && refusal.code().equals("NOPERM");
         if (!atSource.answered() || mayNotAsk) {
-            throw new RefusedException(PlanObstacle.FUNCTIONS_UNKNOWN, step.source(), Reason.fromReply(atSource));
+            throw new RefusedException(StepObstacle.FUNCTIONS_UNKNOWN, step.source(), Reason.fromReply(atSource));
         }
         Map<String, String> present = ServerFeatures.libraries(io.ask(step.node(), ServerFeatures.LIBRARIES));
         Map<String, String> missing = new TreeMap<>();
@@ -58,7 +58,7 @@ record CopyFunctionsStep(PlanStep.CopyFunctions step) implements Step {
             }
         });
         if (!different.isEmpty()) {
-            throw new RefusedException(PlanObstacle.FUNCTIONS_DIFFER, step.node(), different);
+            throw new RefusedException(StepObstacle.FUNCTIONS_DIFFER, step.node(), different);
         }
         return missing;
     }

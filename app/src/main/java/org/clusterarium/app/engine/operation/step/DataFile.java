@@ -6,9 +6,9 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.ReportedVersion;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -58,7 +58,7 @@ final class DataFile {
             isWriting = reply.text().isPresent();
             if (isWriting || !isBusy(state)) {
                 if (!isWriting && isJoining && aofRepeatsReset) {
-                    throw new RefusedException(PlanObstacle.REFUSES, node, REWRITE.words(), Reason.fromReply(reply));
+                    throw new RefusedException(StepObstacle.REFUSES, node, REWRITE.words(), Reason.fromReply(reply));
                 }
                 return;
             }

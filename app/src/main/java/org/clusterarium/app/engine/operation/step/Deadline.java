@@ -2,9 +2,9 @@ package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 
 /** How long a step repeats an attempt before it fails. */
 final class Deadline {
@@ -45,7 +45,7 @@ final class Deadline {
      */
     void retry(Duration pause, Reason why) {
         if (isOver()) {
-            throw new RefusedException(PlanObstacle.AFTER, why, end.toSeconds());
+            throw new RefusedException(StepObstacle.AFTER, why, end.toSeconds());
         }
         io.sleep(pause, Optional.of(why));
     }

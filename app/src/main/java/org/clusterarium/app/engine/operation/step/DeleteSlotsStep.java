@@ -3,9 +3,9 @@ package org.clusterarium.app.engine.operation.step;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -38,7 +38,7 @@ final class DeleteSlotsStep extends SlotTableStep {
         for (int database = 0; database < io.context().capabilities().databases(); database++) {
             List<NodeReply> counts = io.askIn(database, io.context().addressOf(node()), questions);
             if (!counts.stream().allMatch(count -> count instanceof NodeReply.Int keys && keys.value() == 0)) {
-                throw new RefusedException(PlanObstacle.KEYS_WITHOUT_OWNER, node());
+                throw new RefusedException(StepObstacle.KEYS_WITHOUT_OWNER, node());
             }
         }
     }

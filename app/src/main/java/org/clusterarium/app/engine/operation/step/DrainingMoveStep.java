@@ -11,11 +11,12 @@ import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.RolePin;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -79,7 +80,7 @@ final class DrainingMoveStep implements Step {
                 pinAll(io);
             }
             verifiedMove.run(io);
-            silent.forEach(node -> io.progress().doubt(PlanObstacle.NOT_PINNED, node));
+            silent.forEach(node -> io.progress().doubt(Leftover.NOT_PINNED, node));
         } finally {
             ended.complete(null);
             if (drains) {
@@ -110,7 +111,7 @@ final class DrainingMoveStep implements Step {
     private void pin(StepIo io, NodeId node) {
         NodeReply reply = io.ask(node, setting(node).question());
         if (!reply.answered() && node.equals(move.source())) {
-            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(reply));
+            throw new RefusedException(StepObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(reply));
         } else if (!reply.answered()) {
             silent.add(node);
         } else if (TemporarySetting.shows(reply, "yes")) {
@@ -127,7 +128,7 @@ final class DrainingMoveStep implements Step {
         for (NodeId node : shard()) {
             NodeReply view = isDrained ? awaitDrained(io, node, deadline) : view(io, node);
             if (isDrained && showsOtherShard(view) && !getsAnotherRole(node)) {
-                io.progress().doubt(PlanObstacle.FOLLOWS_RECEIVER, node);
+                io.progress().doubt(Leftover.FOLLOWS_RECEIVER, node);
             }
             boolean isSafe = isDrained ? showsDrained(view) : view.answered();
             if (pinned.contains(node) && (hasEnded(view) || isSafe && release(io, node))) {

@@ -11,6 +11,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -34,12 +35,12 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
     public void run(StepIo io) {
         ClusterTopology own = io.view(step.node());
         if (StepIo.ownEntry(own, step.node()).isReplica() || own.nodes().size() > 1) {
-            throw new RefusedException(PlanObstacle.HOLDS_MEANWHILE, step.node());
+            throw new RefusedException(StepObstacle.HOLDS_MEANWHILE, step.node());
         }
         NodeReply keyspace = io.ask(step.node(), NodeCommand.of("INFO", "keyspace"));
         Set<Integer> databases = InfoReply.parse(keyspace.text()
                         .orElseThrow(() -> new RefusedException(
-                                PlanObstacle.NOT_EMPTIED, step.node(), Reason.fromReply(keyspace))))
+                                StepObstacle.NOT_EMPTIED, step.node(), Reason.fromReply(keyspace))))
                 .keysByDatabase()
                 .keySet();
         if (!step.all() && !databases.isEmpty()) {
@@ -47,7 +48,7 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
         }
         io.require(
                 step.node(),
-                PlanObstacle.NOT_EMPTIED,
+                StepObstacle.NOT_EMPTIED,
                 NodeCommand.of("FLUSHALL"),
                 NodeCommand.of("CLUSTER", "RESET", "SOFT"));
         new DataFile(io, step.node()).rewrite();
@@ -75,7 +76,7 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
             } while (!cursor.equals("0"));
         }
         if (missing > 0) {
-            throw new RefusedException(PlanObstacle.KEYS_ONLY_THERE, step.node(), missing, example);
+            throw new RefusedException(StepObstacle.KEYS_ONLY_THERE, step.node(), missing, example);
         }
     }
 
@@ -85,7 +86,7 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
         NodeReply page = io.askIn(database, io.context().addressOf(step.node()), List.of(scan))
                 .getFirst();
         if (page.items().size() != 2 || page.items().getFirst().text().isEmpty()) {
-            throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, step.node(), Reason.fromReply(page));
+            throw new RefusedException(StepObstacle.LISTS_NO_KEYS, step.node(), Reason.fromReply(page));
         }
         return page.items();
     }
@@ -107,7 +108,7 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
         List<NodeReply> replies = io.askAll(questions);
         for (int i = 0; i < replies.size(); i++) {
             if (!(replies.get(i) instanceof NodeReply.Int found)) {
-                throw new RefusedException(PlanObstacle.NOT_EMPTIED, step.node(), Reason.fromReply(replies.get(i)));
+                throw new RefusedException(StepObstacle.NOT_EMPTIED, step.node(), Reason.fromReply(replies.get(i)));
             } else if (found.value() == 0) {
                 missing.add(sought.get(i));
             }

@@ -7,9 +7,9 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.SentinelReplyParser;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.ReplicaFitness;
@@ -91,7 +91,7 @@ final class FailoverLeader {
     }
 
     RefusedException refusal(NodeReply reply) {
-        return new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.fromReply(reply));
+        return new RefusedException(SentinelObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.fromReply(reply));
     }
 
     void requireAnswer(StepIo io) {
@@ -101,7 +101,7 @@ final class FailoverLeader {
     }
 
     RefusedException silence() {
-        return new RefusedException(PlanObstacle.SENTINEL_HANGS, leader.hostAndPort());
+        return new RefusedException(SentinelObstacle.SENTINEL_HANGS, leader.hostAndPort());
     }
 
     /** Sends SENTINEL RESET, which ends the leader's failover. A leader that hangs is not waited for. */
@@ -162,7 +162,7 @@ final class FailoverLeader {
                         > millis(fields, "s-down-time") + ReplicaFitness.LINK_DOWN_FACTOR * downAfterMillis) {
             long neededMillis = (linkDownSeconds + SECONDS_TO_ACT) * 1_000 / ReplicaFitness.LINK_DOWN_FACTOR;
             throw new RefusedException(
-                    PlanObstacle.LINK_TOO_OLD,
+                    SentinelObstacle.LINK_TOO_OLD,
                     leader.hostAndPort(),
                     linkDownSeconds,
                     "SENTINEL SET " + step.name() + " down-after-milliseconds " + neededMillis,

@@ -11,11 +11,13 @@ import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.FailoverMode;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -59,7 +61,7 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                     && poll.views().stream().allMatch(view -> isReady(view) && !isPromoted(view));
             if (mayBegin && lastAttempt.isOver() && !deadline.isOver()) {
                 if (lateAttempts == MAX_LATE_ATTEMPTS) {
-                    throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
+                    throw new RefusedException(StepObstacle.NOT_CAUGHT_UP, step.replica());
                 }
                 lastAttempt = io.deadline(ATTEMPT);
                 lateAttempts += attempt(io) ? 0 : 1;
@@ -90,12 +92,12 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
     /** The cluster can move a replica to another master at any time, above all during the failovers of a maintenance. */
     private Reason whyWaiting(Poll poll) {
         if (isOrderly() && poll.isMasterLate()) {
-            return Reason.of(PlanObstacle.GIVES_NO_ANSWER, step.master(), Reason.fromReply(StepIo.LATE_REPLY));
+            return Reason.of(StepObstacle.GIVES_NO_ANSWER, step.master(), Reason.fromReply(StepIo.LATE_REPLY));
         }
         List<ClusterTopology> views = poll.views();
         return !views.isEmpty() && views.stream().noneMatch(view -> isReady(view) || isPromoted(view))
-                ? Reason.of(PlanObstacle.REPLICA_GONE, step.replica(), step.master())
-                : Reason.of(PlanObstacle.NOT_PROMOTED, step.replica());
+                ? Reason.of(Drift.REPLICA_GONE, step.replica(), step.master())
+                : Reason.of(StepObstacle.NOT_PROMOTED, step.replica());
     }
 
     /**
@@ -111,7 +113,7 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
         NodeReply reply = io.ask(step.replica(), List.of(NodeCommand.of("CLUSTER", "BUMPEPOCH"), failover(step.mode())))
                 .getLast();
         if (!reply.isOk()) {
-            throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.fromReply(reply));
+            throw new RefusedException(StepObstacle.NO_TAKEOVER, step.replica(), Reason.fromReply(reply));
         }
         return !isOrderly() || io.waitUntil(VOTE_TIMEOUT, () -> isPromotedOrLate(poll(io))) || takeOverInPause(io);
     }
@@ -190,7 +192,7 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
                 || views.stream().anyMatch(view -> HangWatch.hasFailed(step.master(), view));
         if (isOrderly() && hasFailed) {
             // the replica can then win an ordinary election, which does not wait for the last writes
-            io.progress().doubt(PlanObstacle.FAILED_IN_HANDOVER, step.master());
+            io.progress().doubt(CheckResult.FAILED_IN_HANDOVER, step.master());
         }
         return new Poll(views, isLate);
     }

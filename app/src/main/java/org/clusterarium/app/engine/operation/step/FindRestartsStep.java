@@ -2,7 +2,7 @@ package org.clusterarium.app.engine.operation.step;
 
 import java.util.List;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.topology.NodeId;
 
 /** Ends an attempt at moves: doubts the result for each source or target that has restarted. A quick restart makes no command fail. */
@@ -21,7 +21,7 @@ public record FindRestartsStep() implements Step {
                 .toList());
         for (int i = 0; i < masters.size(); i++) {
             if (context.hasRestarted(masters.get(i), replies.get(i))) {
-                io.progress().doubt(PlanObstacle.CHECK_TARGET_RESTARTED, masters.get(i));
+                io.progress().doubt(CheckResult.CHECK_TARGET_RESTARTED, masters.get(i));
             }
         }
     }

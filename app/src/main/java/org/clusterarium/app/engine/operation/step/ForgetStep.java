@@ -10,9 +10,9 @@ import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -63,10 +63,10 @@ record ForgetStep(PlanStep.Forget step) implements Step {
                 pending.remove(nodes.get(i));
             } else {
                 refusal =
-                        Optional.of(Reason.of(PlanObstacle.NODE_SAYS, nodes.get(i), Reason.fromReply(replies.get(i))));
+                        Optional.of(Reason.of(StepObstacle.NODE_SAYS, nodes.get(i), Reason.fromReply(replies.get(i))));
             }
         }
-        return refusal.map(reason -> Reason.of(PlanObstacle.NOT_FORGOTTEN, step.node(), reason));
+        return refusal.map(reason -> Reason.of(StepObstacle.NOT_FORGOTTEN, step.node(), reason));
     }
 
     private static boolean isUnknown(NodeReply reply) {
@@ -78,7 +78,7 @@ record ForgetStep(PlanStep.Forget step) implements Step {
         List<NodeView> views =
                 io.views(step.by().stream().map(io.context()::addressOf).toList());
         if (views.size() < step.by().size()) {
-            return Optional.of(Reason.of(PlanObstacle.FORGET_UNCONFIRMED, step.node()));
+            return Optional.of(Reason.of(StepObstacle.FORGET_UNCONFIRMED, step.node()));
         }
         List<NodeId> remembering = views.stream()
                 .filter(view -> Membership.isListed(view.topology(), step.node()))
@@ -87,6 +87,6 @@ record ForgetStep(PlanStep.Forget step) implements Step {
         pending.addAll(remembering);
         return remembering.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Reason.of(PlanObstacle.LEARNT_AGAIN, remembering, step.node()));
+                : Optional.of(Reason.of(StepObstacle.LEARNT_AGAIN, remembering, step.node()));
     }
 }

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
@@ -65,11 +65,11 @@ final class ImportRestarts {
         if (isScanBroken || firstSourceRunId.filter(source::showsLossyRestart).isPresent()) {
             io.progress()
                     .doubt(Verification.unverified(
-                            PlanObstacle.CHECK_TARGET_RESTARTED, step.source().hostAndPort()));
+                            CheckResult.CHECK_TARGET_RESTARTED, step.source().hostAndPort()));
         }
         masters.stream()
                 .filter(master -> !owners.contains(master) || hasRestarted(master))
-                .forEach(master -> io.progress().doubt(PlanObstacle.CHECK_TARGET_RESTARTED, master));
+                .forEach(master -> io.progress().doubt(CheckResult.CHECK_TARGET_RESTARTED, master));
     }
 
     private boolean hasRestarted(NodeId master) {

@@ -18,10 +18,13 @@ import org.clusterarium.model.operation.MigrateCommand.Outcome;
 import org.clusterarium.model.operation.MigrateTuning;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
@@ -139,7 +142,7 @@ final class ImportStep implements Step {
                 io.awaitThrottle();
                 scan.await()
                         .ifPresent(trouble ->
-                                retry(io, Reason.of(PlanObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble))));
+                                retry(io, Reason.of(CopyObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble))));
                 List<byte[]> left =
                         scan.take(Math.min(roundKeys, context.throttle().maxKeys()));
                 if (left.isEmpty()) {
@@ -167,17 +170,17 @@ final class ImportStep implements Step {
         if (keptKeys > 0) {
             io.progress().verifications = Stream.concat(
                             io.progress().verifications.stream(),
-                            Stream.of(Verification.passed(PlanObstacle.CHECKED_KEPT, keptKeys)))
+                            Stream.of(Verification.passed(CheckResult.CHECKED_KEPT, keptKeys)))
                     .toList();
         }
         String source = step.source().hostAndPort();
         long left = InfoReply.of(info).keysByDatabase().getOrDefault(step.database(), 0L) - keptKeys;
         if (!info.isOk()) {
-            io.progress().doubt(Verification.unverified(PlanObstacle.CHECK_UNANSWERED, source, Reason.fromReply(info)));
+            io.progress().doubt(Verification.unverified(CheckResult.CHECK_UNANSWERED, source, Reason.fromReply(info)));
         } else if (step.copy() && InfoReply.of(info).mayHaveWritesSince(before)) {
-            io.progress().doubt(Verification.unverified(PlanObstacle.SOURCE_WAS_WRITTEN, source));
+            io.progress().doubt(Verification.unverified(CopyObstacle.SOURCE_WAS_WRITTEN, source));
         } else if (!step.copy() && left > 0) {
-            io.progress().doubt(Verification.unverified(PlanObstacle.SOURCE_HAS_KEYS, source, left));
+            io.progress().doubt(Verification.unverified(CopyObstacle.SOURCE_HAS_KEYS, source, left));
         }
     }
 
@@ -244,7 +247,7 @@ final class ImportStep implements Step {
             }
             NodeReply trouble = clashes.trouble().get();
             if (trouble.answered() && !isTransient(trouble)) {
-                throw new RefusedException(PlanObstacle.TARGET_SAYS, Reason.fromReply(trouble));
+                throw new RefusedException(StepObstacle.TARGET_SAYS, Reason.fromReply(trouble));
             }
             retry(io, Reason.fromReply(trouble));
             learnOwners(io);
@@ -341,14 +344,14 @@ final class ImportStep implements Step {
     private void recover(StepIo io, NodeReply trouble) {
         Outcome outcome = Outcome.of(trouble);
         if (outcome != Outcome.KEY_EXISTS && !isTransient(trouble)) {
-            throw new RefusedException(PlanObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble));
+            throw new RefusedException(CopyObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble));
         }
         // check for existing keys from now on: clients write to the cluster, or some of the keys have arrived
         mayClash = true;
         if (outcome == Outcome.TIMED_OUT) {
             tuning.timedOut();
         }
-        retry(io, Reason.of(PlanObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble)));
+        retry(io, Reason.of(CopyObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble)));
         if (outcome != Outcome.KEY_EXISTS) {
             learnOwners(io);
         }

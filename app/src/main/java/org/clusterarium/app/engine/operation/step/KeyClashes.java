@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Distance;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -92,7 +92,7 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, List<byte[]> kept, Op
                     found.kept().add(keys.get(i));
                 } else if (!source.isGone()) {
                     Reason ages = idleTimes(owner.idleSeconds(), source.idleSeconds());
-                    throw new RefusedException(PlanObstacle.KEY_EXISTS, KeyName.of(keys.get(i)), ages);
+                    throw new RefusedException(CopyObstacle.KEY_EXISTS, KeyName.of(keys.get(i)), ages);
                 }
             }
             return Optional.empty();
@@ -173,7 +173,7 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, List<byte[]> kept, Op
 
     private static Reason idleTimes(NodeReply there, NodeReply atSource) {
         return there instanceof NodeReply.Int ownerIdle && atSource instanceof NodeReply.Int sourceIdle
-                ? Reason.of(PlanObstacle.LAST_USED, ownerIdle.value(), sourceIdle.value())
-                : Reason.of(PlanObstacle.NEWER_UNKNOWN);
+                ? Reason.of(CopyObstacle.LAST_USED, ownerIdle.value(), sourceIdle.value())
+                : Reason.of(CopyObstacle.NEWER_UNKNOWN);
     }
 }

@@ -12,7 +12,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -57,7 +57,7 @@ final class LaggingReplicas {
                 }
                 hasWaitedInVain |= deadline.isOver();
                 io.progress().awaited =
-                        Optional.of(Reason.of(PlanObstacle.CHECK_REPLICA_BEHIND, Collections.min(living.keySet())));
+                        Optional.of(Reason.of(CheckResult.CHECK_REPLICA_BEHIND, Collections.min(living.keySet())));
                 // a stop must not undo the step, because its slots have moved
                 io.sleepThroughStop(StepIo.POLL_INTERVAL);
             }

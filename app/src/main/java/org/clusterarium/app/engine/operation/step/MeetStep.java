@@ -8,10 +8,10 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Agreement;
 import org.clusterarium.model.parse.ClusterInfo;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -40,7 +40,7 @@ record MeetStep(PlanStep.Meet step) implements Step {
     public void run(StepIo io) {
         ClusterTopology own = io.view(step.node());
         if (Membership.areRivals(own, io.view(step.other()))) {
-            throw new RefusedException(PlanObstacle.TWO_CLUSTERS, step.node(), step.other());
+            throw new RefusedException(StepObstacle.TWO_CLUSTERS, step.node(), step.other());
         }
         markIfBrandNew(io);
         DataFile file = new DataFile(io, step.node());
@@ -70,7 +70,7 @@ record MeetStep(PlanStep.Meet step) implements Step {
             Reason gap = Agreement.reason(new Membership.Gap(step.node(), gapKind.get(), List.of(step.other())));
             io.progress().awaited = seconds == 0 ? Optional.empty() : Optional.of(Agreement.withTimeLeft(gap, seconds));
             boolean needsAnotherMeet = gapKind.get() == Membership.GapKind.UNLISTED && nextMeet.isOver();
-            deadline.retry(Reason.of(PlanObstacle.NOT_MET, step.node(), step.other()));
+            deadline.retry(Reason.of(StepObstacle.NOT_MET, step.node(), step.other()));
             if (needsAnotherMeet) {
                 meet(io);
                 nextMeet.restart();
@@ -83,7 +83,7 @@ record MeetStep(PlanStep.Meet step) implements Step {
         NodeCommand command = command(io.context().addressOf(step.other()));
         NodeReply reply = io.ask(step.node(), command);
         if (!reply.isOk()) {
-            throw new RefusedException(PlanObstacle.REFUSES, step.node(), command.words(), Reason.fromReply(reply));
+            throw new RefusedException(StepObstacle.REFUSES, step.node(), command.words(), Reason.fromReply(reply));
         }
     }
 

@@ -32,7 +32,9 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
@@ -162,7 +164,7 @@ final class MigrateSlotsStep implements Step {
                         .and(fromTarget.assignedSlots().minus(target.slots()))
                         .isEmpty();
         if (!target.isMaster() || isReplaced) {
-            throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
+            throw new RefusedException(StepObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
         } else if (source.isMaster() && !OwnerEpochs.canWin(source, target, fromTarget)) {
             return false;
         }
@@ -183,7 +185,7 @@ final class MigrateSlotsStep implements Step {
     }
 
     private static ClusterTopology topology(NodeReply reply, NodeId node) {
-        PlanObstacle otherwise = reply.answered() ? PlanObstacle.HIDES_ITS_VIEW : PlanObstacle.GIVES_NO_ANSWER;
+        ReasonCode otherwise = reply.answered() ? StepObstacle.HIDES_ITS_VIEW : StepObstacle.GIVES_NO_ANSWER;
         return reply.text()
                 .map(ClusterNodesParser::parse)
                 .orElseThrow(() -> new RefusedException(otherwise, node, Reason.fromReply(reply)));
@@ -266,7 +268,7 @@ final class MigrateSlotsStep implements Step {
                 counter(io).at(target(), moveOptions.replace() ? SlotSet.EMPTY : slots(SlotSituation.FRESH));
         if (!found.isEmpty()) {
             throw new RefusedException(
-                    PlanObstacle.KEYS_IN_THE_WAY,
+                    StepObstacle.KEYS_IN_THE_WAY,
                     target().hostAndPort(),
                     found.values().stream().mapToLong(Long::longValue).sum(),
                     SlotSet.ofSlots(found.keySet()).toString(),

@@ -16,10 +16,12 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.StuckKeysDetector;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -86,7 +88,7 @@ final class MisplacedKeys {
         ClusterNode self = StepIo.ownEntry(view, node);
         SlotSet own = self.slots().and(slots);
         if (!own.isEmpty()) {
-            throw new RefusedException(PlanObstacle.OWNS_BY_NOW, node, own.toString());
+            throw new RefusedException(Drift.OWNS_BY_NOW, node, own.toString());
         }
         if (self.openSlots().stream().anyMatch(open -> !slots.contains(open.slot()) && view.hasLostPeer(open))) {
             // these other slots would keep the node in CLUSTERDOWN
@@ -108,7 +110,7 @@ final class MisplacedKeys {
     }
 
     private Reason notMarked(NodeReply refusal) {
-        return Reason.of(PlanObstacle.MARKS_NOT, node, Reason.fromReply(refusal));
+        return Reason.of(StepObstacle.MARKS_NOT, node, Reason.fromReply(refusal));
     }
 
     /** Lists at most so many keys of one slot and database, without those that stay. Empty when all slots are done. */
@@ -118,7 +120,7 @@ final class MisplacedKeys {
             NodeReply reply = ask(List.of(remainingPlaces.element().list(maxKeys + staying.size())))
                     .getFirst();
             if (!(reply instanceof NodeReply.Array)) {
-                throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, node, Reason.fromReply(reply));
+                throw new RefusedException(StepObstacle.LISTS_NO_KEYS, node, Reason.fromReply(reply));
             }
             listed = reply.texts().stream()
                     .filter(key -> !staying.contains(ByteBuffer.wrap(key)))
@@ -126,7 +128,7 @@ final class MisplacedKeys {
             if (listed.isEmpty()) {
                 nextSlot();
             } else if (stuckKeys.isStuck()) {
-                throw new RefusedException(PlanObstacle.NOT_CHANGED, node);
+                throw new RefusedException(CheckResult.NOT_CHANGED, node);
             } else {
                 return listed;
             }
@@ -170,7 +172,7 @@ final class MisplacedKeys {
         keptKeys += staying.add(ByteBuffer.wrap(key)) ? 1 : 0;
         if (io.context().plan().kind() == PlanKind.UNDO) {
             io.progress().verifications =
-                    List.of(Verification.unverified(PlanObstacle.CHECK_TWO_VALUES, keptKeys, node, owner));
+                    List.of(Verification.unverified(CheckResult.CHECK_TWO_VALUES, keptKeys, node, owner));
         }
     }
 
@@ -189,7 +191,7 @@ final class MisplacedKeys {
     /** The failure reason that the keys of the current slot stay on the node. */
     Reason keysStay(Reason cause) {
         return Reason.of(
-                PlanObstacle.KEYS_STAY,
+                StepObstacle.KEYS_STAY,
                 Integer.toString(remainingPlaces.element().slot()),
                 cause);
     }

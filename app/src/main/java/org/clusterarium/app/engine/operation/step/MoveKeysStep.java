@@ -7,10 +7,10 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.plan.MoveObstacle;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 
 /** {@link PlanStep.MoveKeys}. A key that the owner already has is moved only if both values are the same. */
 final class MoveKeysStep implements Step {
@@ -95,7 +95,7 @@ final class MoveKeysStep implements Step {
         if (!same.isEmpty()) {
             migrate(io, strays, same, List.of("REPLACE"));
         } else if (!anyIsSettled) {
-            strays.retry(Reason.of(PlanObstacle.NOT_COMPARABLE));
+            strays.retry(Reason.of(StepObstacle.NOT_COMPARABLE));
         }
     }
 }

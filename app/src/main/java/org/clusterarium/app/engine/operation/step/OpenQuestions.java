@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 
 /**
  * The questions that a step has sent last. A server that hangs holds a step up for half a minute, and the user should learn which one it is.
@@ -37,7 +37,7 @@ record OpenQuestions(List<Question> questions, List<CompletableFuture<NodeReply>
                 ? Optional.empty()
                 : firstOpen()
                         .map(open -> Reason.of(
-                                PlanObstacle.GIVES_NO_ANSWER,
+                                StepObstacle.GIVES_NO_ANSWER,
                                 open.node().hostAndPort(),
                                 open.command().words()));
     }

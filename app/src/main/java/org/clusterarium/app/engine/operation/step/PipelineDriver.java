@@ -21,10 +21,11 @@ import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.operation.SlotMigrationPipeline;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -130,10 +131,10 @@ final class PipelineDriver implements StepIo.Machine {
 
     private Optional<Reason> whyCopiesMustStay(NodeReply infoOfSource) {
         if (!infoOfSource.isOk()) {
-            return Optional.of(Reason.of(PlanObstacle.SOURCE_SAYS, Reason.fromReply(infoOfSource)));
+            return Optional.of(Reason.of(StepObstacle.SOURCE_SAYS, Reason.fromReply(infoOfSource)));
         }
         return context.hasRestarted(move.source(), infoOfSource)
-                ? Optional.of(Reason.of(PlanObstacle.RESTARTED_SINCE, move.source()))
+                ? Optional.of(Reason.of(Drift.RESTARTED_SINCE, move.source()))
                 : Optional.empty();
     }
 
@@ -171,7 +172,7 @@ final class PipelineDriver implements StepIo.Machine {
             ServerQuery.views(List.of(ofSource))
                     .forEach(view -> requireMarks(view, OpenSlot.Direction.MIGRATING, move.target()));
         } catch (MalformedReplyException unreadable) {
-            pipeline.failOpenSlots(Reason.of(PlanObstacle.HIDES_ITS_VIEW, move.target(), Reason.of(unreadable)));
+            pipeline.failOpenSlots(Reason.of(StepObstacle.HIDES_ITS_VIEW, move.target(), Reason.of(unreadable)));
         }
     }
 
@@ -186,9 +187,9 @@ final class PipelineDriver implements StepIo.Machine {
 
     private void failIfSourceIsLost(ClusterTopology view) {
         if (context.isReplaced(move.source(), view)) {
-            pipeline.failOpenSlots(Reason.of(PlanObstacle.NO_MASTER_ANY_MORE, move.source()));
+            pipeline.failOpenSlots(Reason.of(StepObstacle.NO_MASTER_ANY_MORE, move.source()));
         } else if (!context.replicasOf(move.source()).isEmpty() && HangWatch.hasFailed(move.source(), view)) {
-            pipeline.failOpenSlots(Reason.of(PlanObstacle.OWNER_DEAD, move.source()));
+            pipeline.failOpenSlots(Reason.of(StepObstacle.OWNER_DEAD, move.source()));
         }
     }
 
@@ -218,7 +219,7 @@ final class PipelineDriver implements StepIo.Machine {
                         .filter(master ->
                                 !master.slots().isEmpty() && context.hasFailedOver(master.id(), view.topology())))
                 .findFirst()
-                .map(lost -> Reason.of(PlanObstacle.OWNER_DEAD, lost.id()));
+                .map(lost -> Reason.of(StepObstacle.OWNER_DEAD, lost.id()));
     }
 
     /** An open slot must be completed, so no more are opened until the target has shown that the last keys evicted none. */
@@ -319,7 +320,7 @@ final class PipelineDriver implements StepIo.Machine {
             progress.awaited = Optional.empty();
         } else if (!reply.answered() && MigrateCommand.isTimeout(reply)) {
             progress.awaited =
-                    Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, move.source(), Reason.fromReply(reply)));
+                    Optional.of(Reason.of(StepObstacle.GIVES_NO_ANSWER, move.source(), Reason.fromReply(reply)));
         }
     }
 

@@ -12,11 +12,12 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SoleSurvivor;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -46,7 +47,7 @@ final class PlannedRoles {
         Deadline deadline = io.deadline(STEP_DOWN_TIMEOUT);
         for (NodeId node : nodes) {
             while (isServing(node)) {
-                deadline.retry(Reason.of(PlanObstacle.ROLE_CHANGED, node));
+                deadline.retry(Reason.of(Drift.ROLE_CHANGED, node));
             }
         }
     }
@@ -105,7 +106,7 @@ final class PlannedRoles {
             return;
         }
         while (mayLoseWrites(step, handedOver) && !(io.progress().waitsForPerson && io.takeProceed())) {
-            io.askPerson(Optional.of(Reason.of(PlanObstacle.OWN_WRITES, step.node(), step.master())));
+            io.askPerson(Optional.of(Reason.of(StepObstacle.OWN_WRITES, step.node(), step.master())));
             io.sleep(POLL_INTERVAL);
         }
         io.askPerson(Optional.empty());
@@ -115,18 +116,18 @@ final class PlannedRoles {
         // ask the master first: while it hangs, another server can take over
         NodeInfo master = NodeInfo.of(awaitInfo(step.master()));
         if (!master.master()) {
-            throw new RefusedException(PlanObstacle.ROLE_CHANGED, step.master());
+            throw new RefusedException(Drift.ROLE_CHANGED, step.master());
         }
         for (NodeId other : othersOfShard(step.master())) {
             if (hasTakenOver(other, handedOver.contains(other))) {
-                throw new RefusedException(PlanObstacle.ROLE_CHANGED, other);
+                throw new RefusedException(Drift.ROLE_CHANGED, other);
             }
         }
         InfoReply info = awaitInfo(step.node());
         // the server may have copied the empty master by itself
         boolean hadKeys = context.notes().stream().anyMatch(note -> note.node().equals(step.node()) && note.keys() > 0);
         if (master.keys() == 0 && (hadKeys || NodeInfo.of(info).keys() > 0)) {
-            throw new RefusedException(PlanObstacle.EMPTIED_SINCE, step.master());
+            throw new RefusedException(Drift.EMPTIED_SINCE, step.master());
         }
         return mayHaveOwnWrites(info, master);
     }

@@ -6,9 +6,10 @@ import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.SentinelReplyParser;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 
 /** {@link SentinelStep.Prefer}. Sentinels read the priority with INFO, every ten seconds. */
 record PreferStep(SentinelStep.Prefer step) implements Step {
@@ -23,7 +24,7 @@ record PreferStep(SentinelStep.Prefer step) implements Step {
     public void run(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
         NodeCommand set = NodeCommand.of("CONFIG", "SET", "replica-priority", Integer.toString(step.priority()));
-        io.require(step.replica(), PlanObstacle.TAKES_IT_NOT, set);
+        io.require(step.replica(), StepObstacle.TAKES_IT_NOT, set);
         if (step.isBack()) {
             // the Sentinels made the server save the other value in its config file; it may have no file
             io.ask(step.replica(), ServerRole.CONFIG_REWRITE);
@@ -38,8 +39,8 @@ record PreferStep(SentinelStep.Prefer step) implements Step {
         NodeReply reply = io.askWithTimeout(io.questions(step.replica(), List.of(StepIo.INFO)))
                 .getFirst();
         return reply.answered()
-                ? Reason.of(PlanObstacle.PRIORITY_UNREAD, step.replica())
-                : Reason.of(PlanObstacle.GIVES_NO_ANSWER, step.replica(), Reason.fromReply(reply));
+                ? Reason.of(SentinelObstacle.PRIORITY_UNREAD, step.replica())
+                : Reason.of(StepObstacle.GIVES_NO_ANSWER, step.replica(), Reason.fromReply(reply));
     }
 
     private boolean isKnownToSentinels(StepIo io) {

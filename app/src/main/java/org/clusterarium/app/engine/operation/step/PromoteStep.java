@@ -12,11 +12,14 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.FailoverMode;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelObstacle;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -124,7 +127,7 @@ final class PromoteStep implements Step {
                 noteSilentReplicas(io, servers);
                 return;
             }
-            deadline.retry(Reason.of(PlanObstacle.NOT_PROMOTED, step.replica()));
+            deadline.retry(Reason.of(StepObstacle.NOT_PROMOTED, step.replica()));
         }
     }
 
@@ -135,8 +138,7 @@ final class PromoteStep implements Step {
             if (servers.stream()
                     .noneMatch(
                             one -> one.address().equals(address) && one.info().isPresent())) {
-                io.progress()
-                        .doubt(Verification.unverified(PlanObstacle.REPLICA_NOT_MOVED, follower.id(), step.replica()));
+                io.progress().doubt(Verification.unverified(Leftover.REPLICA_NOT_MOVED, follower.id(), step.replica()));
             }
         }
     }
@@ -154,7 +156,7 @@ final class PromoteStep implements Step {
 
     private static void requireAnswer(Server server, NodeId node) {
         if (server.reply().text().isEmpty()) {
-            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(server.reply()));
+            throw new RefusedException(StepObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(server.reply()));
         }
     }
 
@@ -163,7 +165,7 @@ final class PromoteStep implements Step {
         if (!isOrderly()) {
             if (old.isMaster()) {
                 // there would be two masters
-                throw new RefusedException(PlanObstacle.LIVES_AGAIN, step.master());
+                throw new RefusedException(Drift.LIVES_AGAIN, step.master());
             }
             requireAccepted(io.ask(step.replica(), ServerRole.becomeMaster()).getFirst());
             return;
@@ -177,7 +179,7 @@ final class PromoteStep implements Step {
             // wait: FAILOVER is under way, and the old master steps down before the replica is promoted
             return;
         } else if (!old.isMaster()) {
-            throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, step.master());
+            throw new RefusedException(StepObstacle.NO_MASTER_ANY_MORE, step.master());
         }
         listedReplica = listedAddress(io, old, candidate);
         sendFailover(io, old);
@@ -186,7 +188,7 @@ final class PromoteStep implements Step {
     private void sendFailover(StepIo io, Server old) {
         if (attempts >= MAX_ATTEMPTS) {
             if (!ServerRole.isFailingOver(InfoReply.of(old.reply()))) {
-                throw new RefusedException(PlanObstacle.FAILOVER_GIVEN_UP, step.master());
+                throw new RefusedException(SentinelObstacle.FAILOVER_GIVEN_UP, step.master());
             }
             return;
         }
@@ -228,7 +230,7 @@ final class PromoteStep implements Step {
 
     private void requireAccepted(NodeReply reply) {
         if (!reply.isOk()) {
-            throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.fromReply(reply));
+            throw new RefusedException(StepObstacle.NO_TAKEOVER, step.replica(), Reason.fromReply(reply));
         }
     }
 
@@ -249,7 +251,7 @@ final class PromoteStep implements Step {
                 .map(Server::address)
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
-                        PlanObstacle.OTHER_NAME,
+                        StepObstacle.OTHER_NAME,
                         step.master(),
                         step.replica(),
                         unknownAddresses.getFirst().hostAndPort()));

@@ -12,8 +12,8 @@ import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -70,7 +70,7 @@ final class ReplicaLinks {
                 .filter(replica -> !awaited.contains(replica))
                 .forEach(replica -> io.progress()
                         .doubt(Verification.unverified(
-                                PlanObstacle.NO_LINK, replica.hostAndPort(), master.hostAndPort())));
+                                StepObstacle.NO_LINK, replica.hostAndPort(), master.hostAndPort())));
     }
 
     /** These replicas have a step of their own, which can be resumed after a repair. */

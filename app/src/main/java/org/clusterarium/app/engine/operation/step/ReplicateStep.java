@@ -8,10 +8,10 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
@@ -58,9 +58,9 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
                 return;
             } else if (!isUnknownNode(reply)) {
                 throw new RefusedException(
-                        PlanObstacle.NOT_FOLLOWING, step.node(), step.master(), Reason.fromReply(reply));
+                        StepObstacle.NOT_FOLLOWING, step.node(), step.master(), Reason.fromReply(reply));
             }
-            deadline.retry(Reason.of(PlanObstacle.NOT_HEARD_OF, step.node(), step.master()));
+            deadline.retry(Reason.of(StepObstacle.NOT_HEARD_OF, step.node(), step.master()));
         }
     }
 
@@ -94,7 +94,7 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
         }
         NodeReply info = io.ask(step.node(), StepIo.INFO);
         if (!info.isOk()) {
-            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, step.node(), Reason.fromReply(info));
+            throw new RefusedException(StepObstacle.GIVES_NO_ANSWER, step.node(), Reason.fromReply(info));
         }
         return info.text()
                 .map(NodeInfo::parse)

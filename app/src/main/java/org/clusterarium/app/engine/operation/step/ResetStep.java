@@ -9,10 +9,10 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.ClusterNodesParser;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 
@@ -40,7 +40,7 @@ record ResetStep(PlanStep.Reset step) implements Step {
             new PlannedRoles(io).requireOtherCopy(step, member.get());
             io.require(
                     step.node(),
-                    PlanObstacle.NOT_RESET,
+                    StepObstacle.NOT_RESET,
                     NodeCommand.of("CLUSTER", "RESET", step.hard() ? "HARD" : "SOFT"));
             new DataFile(io, step.node()).rewrite();
         }
@@ -54,7 +54,7 @@ record ResetStep(PlanStep.Reset step) implements Step {
             if (!(reply instanceof NodeReply.Unreachable silence && GONE.contains(silence.kind()))) {
                 return Optional.of(ClusterNodesParser.parse(reply.text()
                         .orElseThrow(() ->
-                                new RefusedException(PlanObstacle.NOT_RESET, step.node(), Reason.fromReply(reply)))));
+                                new RefusedException(StepObstacle.NOT_RESET, step.node(), Reason.fromReply(reply)))));
             } else if (deadline.isOver()) {
                 return Optional.empty();
             }

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.backup.DataRestore;
 import org.clusterarium.app.engine.operation.backup.TargetCluster;
 import org.clusterarium.model.operation.Verification;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -86,7 +86,7 @@ record RestoreStep(StepContext context, PlanStep.RestoreData step) implements St
         } catch (RefusedException refused) {
             throw refused;
         } catch (IOException | RuntimeException e) {
-            throw new RefusedException(PlanObstacle.TARGET_SAYS, Reason.of(PlanObstacle.SAID, Failures.message(e)));
+            throw new RefusedException(StepObstacle.TARGET_SAYS, Reason.of(StepObstacle.SAID, Failures.message(e)));
         }
     }
 }

@@ -6,7 +6,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -57,7 +57,7 @@ record RoleFiles(StepIo io) {
         if (!refusal.message().contains(NO_FILE) && mayHaveFile(server)) {
             io.progress()
                     .doubt(Verification.unverified(
-                            PlanObstacle.CHECKED_NO_REWRITE, List.of(server.hostAndPort()), Reason.fromReply(refusal)));
+                            CheckResult.CHECKED_NO_REWRITE, List.of(server.hostAndPort()), Reason.fromReply(refusal)));
         }
     }
 

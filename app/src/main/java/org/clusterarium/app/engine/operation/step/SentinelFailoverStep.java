@@ -15,13 +15,17 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Premises;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -110,7 +114,7 @@ final class SentinelFailoverStep implements Step {
                 && step.mode() == FailoverMode.ORDERLY
                 && first.masterInfo().isPresent()) {
             // the pause of an interrupted attempt may have run out
-            markUnverified(io, PlanObstacle.WRITES_NOT_PAUSED);
+            markUnverified(io, CheckResult.WRITES_NOT_PAUSED);
         }
         // if the step fails, closing sends CLIENT UNPAUSE
         try (WritePause pause = new WritePause(io, master, PAUSE)) {
@@ -128,8 +132,7 @@ final class SentinelFailoverStep implements Step {
             if (step.mode() == FailoverMode.ORDERLY && !wasDemotedInTime) {
                 // a master that hangs takes writes when it wakes, until the Sentinels demote it
                 markUnverified(
-                        io,
-                        last.masterInfo().isEmpty() ? PlanObstacle.MASTER_MAY_WAKE : PlanObstacle.WRITES_NOT_PAUSED);
+                        io, last.masterInfo().isEmpty() ? CheckResult.MASTER_MAY_WAKE : CheckResult.WRITES_NOT_PAUSED);
             }
             if (hasSteppedDown) {
                 new RoleFiles(io).save(List.of(context.addressOf(master)));
@@ -171,7 +174,7 @@ final class SentinelFailoverStep implements Step {
                 && !poll.isReplicaLinked()
                 && !poll.isOtherMasterNamed()) {
             requireTimeLeft(io);
-            io.sleep(StepIo.POLL_INTERVAL, Optional.of(Reason.of(PlanObstacle.NO_LINK, step.replica(), master)));
+            io.sleep(StepIo.POLL_INTERVAL, Optional.of(Reason.of(StepObstacle.NO_LINK, step.replica(), master)));
             poll = poll(io, false);
         }
         return requireUsable(poll);
@@ -208,7 +211,7 @@ final class SentinelFailoverStep implements Step {
 
     private boolean stepDownAndFailOver(StepIo io, FailoverPoll poll, InfoReply ofMaster) {
         if (io.elapsed().toSeconds() > REPLICA_DISCOVERY_SECONDS + CATCH_UP_SECONDS) {
-            throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
+            throw new RefusedException(StepObstacle.NOT_CAUGHT_UP, step.replica());
         } else if (!poll.isMasterDemoted() && !poll.isReplicaLinked()) {
             return false;
         }
@@ -250,7 +253,7 @@ final class SentinelFailoverStep implements Step {
             } else {
                 leader.requireRecentLink(io, poll);
             }
-            throw new RefusedException(PlanObstacle.FAILOVER_GIVEN_UP, leader.hostAndPort());
+            throw new RefusedException(SentinelObstacle.FAILOVER_GIVEN_UP, leader.hostAndPort());
         }
     }
 
@@ -282,11 +285,11 @@ final class SentinelFailoverStep implements Step {
                 // renew the pause, so that it cannot expire before the failover is done or aborted
                 boolean isPaused = pause.begin();
                 if (!isPaused) {
-                    markUnverified(io, PlanObstacle.WRITES_NOT_PAUSED);
+                    markUnverified(io, CheckResult.WRITES_NOT_PAUSED);
                 }
                 return poll;
             } else if (pause.elapsed().toSeconds() > CATCH_UP_SECONDS) {
-                throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
+                throw new RefusedException(StepObstacle.NOT_CAUGHT_UP, step.replica());
             }
         }
     }
@@ -337,7 +340,7 @@ final class SentinelFailoverStep implements Step {
         }
         // detect writes during the pause by the change counter: pings move the replication offset too
         if (poll.changes() > changesAtPause) {
-            markUnverified(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
+            markUnverified(io, CheckResult.CHECK_WRITES_IN_PAUSE);
         }
         if (!poll.isMasterDemoted()) {
             new RoleFiles(io).change(context.addressOf(master), ServerRole.follow(replica));
@@ -369,10 +372,10 @@ final class SentinelFailoverStep implements Step {
         io.sleepThroughStop(LATE_ELECTION);
         if (!leader.findNext(io, context.addressOf(master))) {
             throw reset.answered()
-                    ? new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS)
+                    ? new RefusedException(StepObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS)
                     : leader.silence();
         }
-        markUnverified(io, PlanObstacle.WRITES_NOT_PAUSED);
+        markUnverified(io, CheckResult.WRITES_NOT_PAUSED);
         if (isPaused) {
             pause.begin();
         }
@@ -381,12 +384,12 @@ final class SentinelFailoverStep implements Step {
     /** Doubts the result if one of the two servers has restarted. Throws if the old master would then copy a new master that has lost keys. */
     private void noteRestarts(StepIo io, FailoverPoll poll) {
         if (hasRestarted(poll.master(), poll.replies().get(1))) {
-            markUnverified(io, PlanObstacle.CHECK_TARGET_RESTARTED);
+            markUnverified(io, CheckResult.CHECK_TARGET_RESTARTED);
         }
         // a server that comes back as a replica gets its keys from the master again
         if (hasRestarted(replica, poll.replies().getFirst()) && poll.isReplicaMaster()) {
             io.progress().verifications =
-                    List.of(Verification.unverified(PlanObstacle.CHECK_TARGET_RESTARTED, replica.hostAndPort()));
+                    List.of(Verification.unverified(CheckResult.CHECK_TARGET_RESTARTED, replica.hostAndPort()));
             if (!poll.isMasterDemoted() && !poll.isInSync()) {
                 throw new RefusedException(PlanObstacle.LAST_COPY, master);
             }
@@ -442,7 +445,7 @@ final class SentinelFailoverStep implements Step {
             if (other.port() == replica.port()
                     && runId.isPresent()
                     && runId(io, other).equals(runId)) {
-                throw new RefusedException(PlanObstacle.LISTED_TWICE, other.hostAndPort(), replica.hostAndPort());
+                throw new RefusedException(SentinelObstacle.LISTED_TWICE, other.hostAndPort(), replica.hostAndPort());
             }
         }
     }
@@ -454,12 +457,12 @@ final class SentinelFailoverStep implements Step {
     /** Throws {@link RefusedException} unless the failover can be ordered. */
     private FailoverPoll requireUsable(FailoverPoll poll) {
         if (poll.reportedMasters().isEmpty()) {
-            throw new RefusedException(PlanObstacle.NO_SENTINEL);
+            throw new RefusedException(SentinelObstacle.NO_SENTINEL);
         } else if (poll.thirdMaster().isPresent()) {
             throw otherPromoted(poll);
         } else if (poll.replicaInfo().isEmpty()) {
             throw new RefusedException(
-                    PlanObstacle.GIVES_NO_ANSWER,
+                    StepObstacle.GIVES_NO_ANSWER,
                     step.replica(),
                     Reason.fromReply(poll.replies().getFirst()));
         }
@@ -468,17 +471,18 @@ final class SentinelFailoverStep implements Step {
 
     private static RefusedException otherPromoted(FailoverPoll poll) {
         return new RefusedException(
-                PlanObstacle.OTHER_PROMOTED, poll.thirdMaster().orElseThrow().hostAndPort());
+                SentinelObstacle.OTHER_PROMOTED,
+                poll.thirdMaster().orElseThrow().hostAndPort());
     }
 
     private void requireTimeLeft(StepIo io) {
         if (io.elapsed().toSeconds() >= TIMEOUT_SECONDS) {
-            throw new RefusedException(PlanObstacle.NOT_PROMOTED, step.replica());
+            throw new RefusedException(StepObstacle.NOT_PROMOTED, step.replica());
         }
     }
 
     /** Keeps the first reason why the result is not verified. */
-    private void markUnverified(StepIo io, PlanObstacle reason) {
+    private void markUnverified(StepIo io, ReasonCode reason) {
         if (io.progress().verifications.isEmpty()) {
             io.progress().verifications = List.of(Verification.unverified(reason, master));
         }

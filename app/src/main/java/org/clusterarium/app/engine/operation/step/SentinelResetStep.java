@@ -4,9 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
@@ -29,11 +30,11 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
         // a dead master counts as up until down-after-milliseconds have passed, and could not name its replicas again
         while (master.instance().state() == DownState.UP
                 && (!master.instance().isUsable() || master.instance().isOverdue())) {
-            deadline.retry(Reason.of(PlanObstacle.NO_RESET_NOW, step.name()));
+            deadline.retry(Reason.of(SentinelObstacle.NO_RESET_NOW, step.name()));
             master = report(io);
         }
         if (master.instance().state() != DownState.UP || !master.failoverState().isEmpty()) {
-            throw new RefusedException(PlanObstacle.NO_RESET_NOW, step.name());
+            throw new RefusedException(SentinelObstacle.NO_RESET_NOW, step.name());
         }
         requireSameMaster(io.context(), master);
         // the Sentinel takes the name as a pattern
@@ -44,8 +45,8 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
         }
         // the next Sentinel is not reset before this one can take part in a failover again
         do {
-            deadline.retry(
-                    Reason.of(PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
+            deadline.retry(Reason.of(
+                    SentinelObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
             master = report(io);
         } while (master.usableSentinels() <= step.others()
                 || master.promotableReplicas().size() < step.replicas());
@@ -57,7 +58,7 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
                 .node(AddressId.of(master.instance().address()))
                 .filter(ClusterNode::isReplica)
                 .ifPresent(promoted -> {
-                    throw new RefusedException(PlanObstacle.ROLE_CHANGED, promoted.id());
+                    throw new RefusedException(Drift.ROLE_CHANGED, promoted.id());
                 });
     }
 
@@ -68,6 +69,6 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
 
     private RefusedException refusal(NodeReply reply) {
         return new RefusedException(
-                PlanObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), Reason.fromReply(reply));
+                SentinelObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), Reason.fromReply(reply));
     }
 }

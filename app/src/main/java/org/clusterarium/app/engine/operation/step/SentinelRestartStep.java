@@ -8,9 +8,10 @@ import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.AddressId;
 
 /** {@link SentinelStep.Restart}: waits for the person, then until the Sentinel could take part in a failover again. */
@@ -44,7 +45,7 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
                 return;
             } else {
                 deadline.retry(Reason.of(
-                        PlanObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
+                        SentinelObstacle.SENTINEL_FORGETFUL, step.sentinel().hostAndPort()));
             }
         }
     }
@@ -90,8 +91,8 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
     private Reason whyNoReply(NodeReply reply) {
         String address = step.sentinel().hostAndPort();
         return context.routes().hasPasswordWithSpaces()
-                ? Reason.of(PlanObstacle.SENTINEL_PASSWORD_UNQUOTED, address)
-                : Reason.of(PlanObstacle.GIVES_NO_ANSWER, address, Reason.fromReply(reply));
+                ? Reason.of(SentinelObstacle.SENTINEL_PASSWORD_UNQUOTED, address)
+                : Reason.of(StepObstacle.GIVES_NO_ANSWER, address, Reason.fromReply(reply));
     }
 
     private boolean hasFoundOthers(List<NodeReply> replies) {

@@ -5,10 +5,10 @@ import java.util.List;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 
 /** {@link PlanStep.Shutdown}: done when no server listens there any more. */
 record ShutdownStep(PlanStep.Shutdown step) implements Step {
@@ -35,10 +35,10 @@ record ShutdownStep(PlanStep.Shutdown step) implements Step {
         NodeReply reply = io.ask(step.node(), NodeCommand.of("SHUTDOWN"));
         // a server that ends closes the connection without a reply
         if (reply.answered()) {
-            throw new RefusedException(PlanObstacle.ENDS_NOT, step.node(), Reason.fromReply(reply));
+            throw new RefusedException(StepObstacle.ENDS_NOT, step.node(), Reason.fromReply(reply));
         }
         while (!isGone(io.ask(step.node(), NodeCommand.of("PING")))) {
-            deadline.retry(Reason.of(PlanObstacle.STILL_ANSWERS, step.node()));
+            deadline.retry(Reason.of(StepObstacle.STILL_ANSWERS, step.node()));
         }
     }
 

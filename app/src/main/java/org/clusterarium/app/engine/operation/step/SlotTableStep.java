@@ -4,9 +4,9 @@ import java.util.List;
 import org.clusterarium.app.engine.operation.SlotCommands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -21,7 +21,7 @@ abstract class SlotTableStep implements Step {
 
     private int attempts;
     private boolean lacksRangeCommands;
-    private Reason lastRefusal = Reason.of(PlanObstacle.SEES_OTHERWISE);
+    private Reason lastRefusal = Reason.of(StepObstacle.SEES_OTHERWISE);
 
     SlotTableStep(NodeId node, SlotSet slots) {
         this.node = node;
@@ -51,11 +51,11 @@ abstract class SlotTableStep implements Step {
             if (commands.isEmpty()) {
                 return;
             } else if (attempts++ == MAX_ATTEMPTS) {
-                throw new RefusedException(PlanObstacle.TAKES_IT_NOT, node, lastRefusal);
+                throw new RefusedException(StepObstacle.TAKES_IT_NOT, node, lastRefusal);
             }
             requireHarmless(io, view);
             List<NodeReply> replies = io.ask(node, commands);
-            lastRefusal = StepIo.refusal(replies).map(Reason::fromReply).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
+            lastRefusal = StepIo.refusal(replies).map(Reason::fromReply).orElse(Reason.of(StepObstacle.SEES_OTHERWISE));
             // fall back to listing the slots: servers before 7.0 lack ADDSLOTSRANGE and DELSLOTSRANGE.
             // Redis 4.0 does not name the subcommand that it refuses
             lacksRangeCommands |= replies.stream()

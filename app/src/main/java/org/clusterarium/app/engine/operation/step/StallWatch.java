@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -73,7 +73,7 @@ final class StallWatch {
                 .sendOnSeparateConnection(io.context().addressOf(end), PING)
                 .thenCompose(reply -> reply instanceof NodeReply.Nil || !reply.answered()
                         ? CompletableFuture.completedStage(
-                                Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, end, PING.words())))
+                                Optional.of(Reason.of(StepObstacle.GIVES_NO_ANSWER, end, PING.words())))
                         : outage(end))
                 .exceptionally(notSent -> Optional.empty())
                 .toCompletableFuture();
@@ -86,12 +86,12 @@ final class StallWatch {
                 .sendOnSeparateConnection(io.context().addressOf(end), NodeCommand.of("CLUSTER", "INFO"))
                 .thenApply(reply -> reply.text()
                         .filter(info -> info.contains("cluster_state:fail"))
-                        .map(down -> Reason.of(PlanObstacle.SERVES_NOT_YET, end)));
+                        .map(down -> Reason.of(StepObstacle.SERVES_NOT_YET, end)));
     }
 
     private void report(List<Reason> silences) {
         io.progress().stalled =
-                Optional.of(Reason.of(PlanObstacle.SAID, silences)).filter(any -> !silences.isEmpty());
+                Optional.of(Reason.of(StepObstacle.SAID, silences)).filter(any -> !silences.isEmpty());
         if (!ended.isDone()) {
             io.context().time().after(INTERVAL_NANOS, () -> io.context().inbox().execute(this::look));
         }

@@ -9,9 +9,9 @@ import org.clusterarium.model.deployment.OldNames;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
@@ -51,7 +51,7 @@ final class StepDown {
                     InfoReply.of(StepIo.refusal(replies).isEmpty() ? replies.get(1) : io.ask(master, StepIo.INFO)));
             if (!replies.getLast().isOk()) {
                 undo(io, master);
-                throw new RefusedException(PlanObstacle.TAKES_IT_NOT, master, Reason.fromReply(replies.getLast()));
+                throw new RefusedException(StepObstacle.TAKES_IT_NOT, master, Reason.fromReply(replies.getLast()));
             }
         }
         boolean replicaHasAllWrites =

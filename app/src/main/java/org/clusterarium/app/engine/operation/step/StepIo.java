@@ -24,9 +24,10 @@ import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -212,7 +213,7 @@ public final class StepIo {
      *
      * @throws RefusedException with the node and its error as the facts of the obstacle
      */
-    void require(NodeId node, PlanObstacle otherwise, NodeCommand... commands) {
+    void require(NodeId node, ReasonCode otherwise, NodeCommand... commands) {
         Optional<NodeReply> refusal = refusal(ask(node, List.of(commands)));
         if (refusal.isPresent()) {
             throw new RefusedException(otherwise, node, Reason.fromReply(refusal.get()));
@@ -247,7 +248,7 @@ public final class StepIo {
     ClusterTopology view(NodeId node) {
         NodeReply reply = ask(node, ServerQuery.VIEW);
         return ClusterNodesParser.parse(reply.text()
-                .orElseThrow(() -> new RefusedException(PlanObstacle.HIDES_ITS_VIEW, node, Reason.fromReply(reply))));
+                .orElseThrow(() -> new RefusedException(StepObstacle.HIDES_ITS_VIEW, node, Reason.fromReply(reply))));
     }
 
     /** Returns how nodes see the cluster. Those that do not answer are left out. */
@@ -263,7 +264,7 @@ public final class StepIo {
     static ClusterNode ownEntry(ClusterTopology view, NodeId node) {
         return view.myself()
                 .filter(self -> self.id().equals(node))
-                .orElseThrow(() -> new RefusedException(PlanObstacle.ANOTHER_ANSWERS, node));
+                .orElseThrow(() -> new RefusedException(StepObstacle.ANOTHER_ANSWERS, node));
     }
 
     /** Sends a command to a node, and does not wait for the reply. */

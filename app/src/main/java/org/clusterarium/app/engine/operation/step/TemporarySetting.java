@@ -4,9 +4,10 @@ import java.util.List;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeId;
 
 /** An option of a server that an operation changes for a while. The configuration file keeps the old value. */
@@ -36,7 +37,7 @@ record TemporarySetting(NodeId node, String name) {
             return;
         }
         throw StepIo.refusal(replies)
-                .map(refusal -> new RefusedException(PlanObstacle.TAKES_IT_NOT, node, Reason.fromReply(refusal)))
-                .orElseGet(() -> new RefusedException(PlanObstacle.NOT_CHANGED, node));
+                .map(refusal -> new RefusedException(StepObstacle.TAKES_IT_NOT, node, Reason.fromReply(refusal)))
+                .orElseGet(() -> new RefusedException(CheckResult.NOT_CHANGED, node));
     }
 }

@@ -15,8 +15,8 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.plan.AtomicObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -181,7 +181,7 @@ final class VerifiedMoveStep implements Step {
 
     /** Lets lagging replicas catch up before more keys move, and then repeats the check. */
     private void awaitReplicas(StepIo io, MoveCheck check, List<Verification> found) {
-        if (found.stream().anyMatch(result -> result.what().what() == PlanObstacle.CHECK_REPLICA_BEHIND)
+        if (found.stream().anyMatch(result -> result.what().what() == CheckResult.CHECK_REPLICA_BEHIND)
                 && context.laggingReplicas(move.target()).await(io)) {
             addResults(io.inBackground(() -> check.repeat(move.target(), replicas(), context.behind)));
         }

@@ -16,9 +16,9 @@ import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -129,7 +129,7 @@ final class VerifyRestartStep implements Step {
             }
             notes.add(now);
             if (isNeeded(now, replies.get(i))) {
-                found.addFirst(Reason.of(PlanObstacle.NEEDED_NOW, now.node()));
+                found.addFirst(Reason.of(StepObstacle.NEEDED_NOW, now.node()));
             }
             if (isCluster) {
                 check.otherBus(now).ifPresent(found::add);

@@ -11,8 +11,8 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashTags;
 import org.clusterarium.model.topology.NodeAddress;
@@ -50,11 +50,11 @@ public final class FormatProbe {
         try {
             RefusedCommands refusals = new RefusedCommands(reader, move.target(), replicas, behind);
             return restore(format, command)
-                    .map(why -> Reason.of(PlanObstacle.PROBE_REFUSED, move.target(), move.source(), why))
+                    .map(why -> Reason.of(StepObstacle.PROBE_REFUSED, move.target(), move.source(), why))
                     .or(() -> refusals.check()
                             .filter(result -> result.outcome() == Verification.Outcome.FAILED)
                             .map(result -> Reason.of(
-                                    PlanObstacle.PROBE_REFUSED,
+                                    StepObstacle.PROBE_REFUSED,
                                     result.what().facts().getFirst(),
                                     move.source(),
                                     "unexpected_error_replies")));
@@ -107,7 +107,7 @@ public final class FormatProbe {
     private static Optional<Reason> whyNotRestored(NodeReply restored, NodeReply deleted) {
         if (restored.isOk()) {
             boolean isMissing = deleted instanceof NodeReply.Int keys && keys.value() == 0;
-            return isMissing ? Optional.of(Reason.of(PlanObstacle.PROBE_DROPPED)) : Optional.empty();
+            return isMissing ? Optional.of(Reason.of(StepObstacle.PROBE_DROPPED)) : Optional.empty();
         }
         return Optional.of(Reason.fromReply(restored))
                 .filter(any -> CANNOT_RESTORE.matcher(restored.complaint()).find());

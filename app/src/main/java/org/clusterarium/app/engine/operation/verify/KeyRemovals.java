@@ -6,7 +6,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -116,7 +116,7 @@ record KeyRemovals(long deletes, long others, long expired, long evicted, boolea
     /** Returns a doubt about missing keys, as a loss if these counters rule out every other cause. */
     Verification judge(Verification doubt, long missing) {
         return doubt.outcome() == Verification.Outcome.UNVERIFIED && ruleOut(missing)
-                ? Verification.unverified(PlanObstacle.CHECK_UNEXPLAINED, missing)
+                ? Verification.unverified(CheckResult.CHECK_UNEXPLAINED, missing)
                 : doubt;
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -99,7 +99,7 @@ record KeySample(List<Key> keys) {
                     == keys.stream().filter(key -> key.type().equals(type)).count();
             if (hasShrunk && areAllOfTypeMissing && lost.size() >= MIN_LOST) {
                 return Optional.of(Verification.failed(
-                        PlanObstacle.KEYS_LOST,
+                        CheckResult.KEYS_LOST,
                         type,
                         lost.size(),
                         KeyName.of(lost.getFirst().name())));
@@ -108,6 +108,6 @@ record KeySample(List<Key> keys) {
         return missing.stream()
                 .findFirst()
                 .map(first -> Verification.unverified(
-                        PlanObstacle.CHECK_NAMES_MISSING, missing.size(), keys.size(), KeyName.of(first.name())));
+                        CheckResult.CHECK_NAMES_MISSING, missing.size(), keys.size(), KeyName.of(first.name())));
     }
 }

@@ -15,8 +15,8 @@ import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -158,17 +158,17 @@ public final class MoveCheck {
             ClusterNode target = reader.itself(move.target());
             SlotSet arrived = move.slots().and(target.slots()).minus(target.markedSlots());
             if (isComplete && !arrived.equals(move.slots())) {
-                return Verification.failed(PlanObstacle.NOT_CHANGED, move.target());
+                return Verification.failed(CheckResult.NOT_CHANGED, move.target());
             }
             return arrived.isEmpty()
-                    ? Verification.passed(PlanObstacle.CHECKED_KEYS, 0L, 0L)
+                    ? Verification.passed(CheckResult.CHECKED_KEYS, 0L, 0L)
                     : preparationFailure.orElseGet(() -> compareKeys(arrived));
         }));
         RefusedCommands counters = refusals;
         if (counters != null && mayHaveKeys()) {
             results.add(ServerReader.attempt(() -> counters.check(behind)
                     .filter(any -> isComplete || hasBegunAtTarget())
-                    .orElse(Verification.passed(PlanObstacle.CHECKED_VIEWS))));
+                    .orElse(Verification.passed(CheckResult.CHECKED_VIEWS))));
         }
         latest = results;
         wasComplete = isComplete;
@@ -219,7 +219,7 @@ public final class MoveCheck {
      * It also covers the slots that are still open. Each must have exactly its keys, because new keys of clients can hide lost ones.
      */
     private List<Verification> compareAtSuccessor(NodeId formerTarget) {
-        Verification replaced = Verification.unverified(PlanObstacle.CHECK_TARGET_RESTARTED, formerTarget);
+        Verification replaced = Verification.unverified(CheckResult.CHECK_TARGET_RESTARTED, formerTarget);
         try {
             Map<SlotPlace, Long> found = countAtBothEnds();
             long before = counts.values().stream().mapToLong(Long::longValue).sum();
@@ -230,7 +230,7 @@ public final class MoveCheck {
                         replaced,
                         removalsAt(move.source(), sourceBefore)
                                 .judge(
-                                        Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now),
+                                        Verification.unverified(CheckResult.CHECK_FEWER_KEYS, before, now),
                                         before - now));
             }
             return found.entrySet().containsAll(counts.entrySet()) ? List.of() : List.of(replaced);
@@ -266,7 +266,7 @@ public final class MoveCheck {
                 .mapToLong(Map.Entry::getValue)
                 .sum();
         if (before == 0) {
-            return Verification.passed(PlanObstacle.CHECKED_KEYS, 0L, 0L);
+            return Verification.passed(CheckResult.CHECKED_KEYS, 0L, 0L);
         }
         long now = count(move.target(), arrived).values().stream()
                 .mapToLong(Long::longValue)
@@ -277,15 +277,15 @@ public final class MoveCheck {
         boolean hasShrunk = now + missing.size() / 2 < before;
         if (now >= before && missing.isEmpty()) {
             return Verification.passed(
-                    PlanObstacle.CHECKED_KEYS, before, (long) names.keys().size());
+                    CheckResult.CHECKED_KEYS, before, (long) names.keys().size());
         }
         Verification doubt = names.judge(missing, hasShrunk)
-                .orElse(Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));
+                .orElse(Verification.unverified(CheckResult.CHECK_FEWER_KEYS, before, now));
         KeyRemovals removals = removalsAt(move.source(), sourceBefore)
                 .plus(removalsAt(move.target(), targetBefore).atTarget());
         long gone = Math.max(before - now, missing.size());
         return doubt.outcome() != Verification.Outcome.FAILED && removals.explain(gone, missing.size())
-                ? Verification.passed(PlanObstacle.CHECKED_REMOVALS, now, gone)
+                ? Verification.passed(CheckResult.CHECKED_REMOVALS, now, gone)
                 : removals.judge(doubt, gone);
     }
 

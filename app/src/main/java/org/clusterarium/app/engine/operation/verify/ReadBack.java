@@ -16,6 +16,7 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.SentinelStep;
@@ -33,8 +34,8 @@ import org.clusterarium.model.topology.SlotSet;
  */
 public final class ReadBack {
     private static final int SAMPLED_NAMES = 200;
-    private static final Verification VIEWS = Verification.passed(PlanObstacle.CHECKED_VIEWS);
-    private static final Verification ROLES = Verification.passed(PlanObstacle.CHECKED_ROLES);
+    private static final Verification VIEWS = Verification.passed(CheckResult.CHECKED_VIEWS);
+    private static final Verification ROLES = Verification.passed(CheckResult.CHECKED_ROLES);
 
     private final ServerReader reader;
     private final ClusterTopology before;
@@ -103,15 +104,15 @@ public final class ReadBack {
                     PlanStep.VerifyRestart _,
                     PlanStep.AwaitClients _,
                     PlanStep.HandOver _ -> ROLES;
-            case PlanStep.Shutdown _ -> Verification.passed(PlanObstacle.CHECKED_GONE);
-            case PlanStep.SaveData _, PlanStep.SaveTopology _ -> Verification.passed(PlanObstacle.CHECKED_BACKUP);
+            case PlanStep.Shutdown _ -> Verification.passed(CheckResult.CHECKED_GONE);
+            case PlanStep.SaveData _, PlanStep.SaveTopology _ -> Verification.passed(CheckResult.CHECKED_BACKUP);
             case PlanStep.MoveKeys moved -> checkSlotsClosed(moved.source(), moved.slots());
             case PlanStep.DeleteCopies deleted -> checkSlotsClosed(deleted.node(), deleted.slots());
             case PlanStep.DropCopies dropped ->
                 passIf(
                         info(dropped.node()).keys() == 0,
                         dropped.node(),
-                        Verification.passed(PlanObstacle.CHECKED_CLEAN));
+                        Verification.passed(CheckResult.CHECKED_CLEAN));
             case PlanStep.SetConfigEpoch epoch -> hasEpoch(epoch.node());
             case PlanStep.Replicate replicate -> passIf(follows(replicate), replicate.node(), ROLES);
             case PlanStep.Detach detach ->
@@ -129,7 +130,7 @@ public final class ReadBack {
     }
 
     private static Verification passIf(boolean isChanged, NodeId node, Verification passed) {
-        return isChanged ? passed : Verification.failed(PlanObstacle.NOT_CHANGED, node);
+        return isChanged ? passed : Verification.failed(CheckResult.NOT_CHANGED, node);
     }
 
     /** Finds a server that the new master refuses. It reports the planned role, and only its log would tell that it copies nothing. */
@@ -159,7 +160,7 @@ public final class ReadBack {
         return passIf(
                 reader.itself(node).markedSlots().and(slots).isEmpty(),
                 node,
-                Verification.passed(PlanObstacle.CHECKED_CLEAN));
+                Verification.passed(CheckResult.CHECKED_CLEAN));
     }
 
     /** Passes if the node has an epoch or knows other nodes. In that case it refuses SET-CONFIG-EPOCH, and gets an epoch automatically if it stays a master. */
@@ -191,7 +192,7 @@ public final class ReadBack {
                 functions(copy.node()).entrySet().containsAll(wanted.entrySet()),
                 copy.node(),
                 Verification.passed(
-                        wanted.isEmpty() ? PlanObstacle.CHECKED_NO_FUNCTIONS : PlanObstacle.CHECKED_FUNCTIONS));
+                        wanted.isEmpty() ? CheckResult.CHECKED_NO_FUNCTIONS : CheckResult.CHECKED_FUNCTIONS));
     }
 
     private Map<String, String> functions(NodeId node) {
@@ -213,8 +214,8 @@ public final class ReadBack {
         }
         return ServerQuery.settings(List.of(reply)).values().stream()
                         .anyMatch(now -> ConfigValue.isSet(parameter, now, value))
-                ? Verification.passed(PlanObstacle.CHECKED_SETTINGS)
-                : Verification.unverified(PlanObstacle.CHECK_OTHER_VALUE, node, parameter);
+                ? Verification.passed(CheckResult.CHECKED_SETTINGS)
+                : Verification.unverified(CheckResult.CHECK_OTHER_VALUE, node, parameter);
     }
 
     private KeySample sampleOfSource(PlanStep.ImportKeys step) {
@@ -242,7 +243,7 @@ public final class ReadBack {
         return sample.judge(missing, true)
                 .map(doubt -> removals().judge(doubt, missing.size()))
                 .orElse(Verification.passed(
-                        PlanObstacle.CHECKED_IMPORT, (long) sample.keys().size()));
+                        CheckResult.CHECKED_IMPORT, (long) sample.keys().size()));
     }
 
     private Verification checkRestore(long sentKeys) {
@@ -250,8 +251,8 @@ public final class ReadBack {
                 .mapToLong(master -> reader.info(master).keys())
                 .sum();
         return keys >= sentKeys
-                ? Verification.passed(PlanObstacle.CHECKED_RESTORE, sentKeys)
+                ? Verification.passed(CheckResult.CHECKED_RESTORE, sentKeys)
                 : removals()
-                        .judge(Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, sentKeys, keys), sentKeys - keys);
+                        .judge(Verification.unverified(CheckResult.CHECK_FEWER_KEYS, sentKeys, keys), sentKeys - keys);
     }
 }

@@ -14,7 +14,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
@@ -67,7 +67,7 @@ public final class RefusedCommands {
         for (Map.Entry<NodeId, InfoReply> replica : replicasBefore.entrySet()) {
             result = result.worseOf(caughtUp(replica.getKey(), now, behind)
                     .map(info -> compare(replica.getKey(), replica.getValue(), info))
-                    .orElse(Verification.unverified(PlanObstacle.CHECK_REPLICA_BEHIND, replica.getKey())));
+                    .orElse(Verification.unverified(CheckResult.CHECK_REPLICA_BEHIND, replica.getKey())));
         }
         return Optional.of(result);
     }
@@ -76,11 +76,11 @@ public final class RefusedCommands {
         long more = now.number(COUNTER).orElse(0) - before.number(COUNTER).orElse(0);
         if (more < 0 || before.number(COUNTER).isEmpty() && more > 0) {
             // a restart or CONFIG RESETSTAT clears the counter
-            return Verification.unverified(PlanObstacle.CHECK_UNANSWERED, node, COUNTER);
+            return Verification.unverified(CheckResult.CHECK_UNANSWERED, node, COUNTER);
         }
         return more > 0
-                ? Verification.failed(PlanObstacle.COMMANDS_REFUSED, node, more)
-                : Verification.passed(PlanObstacle.CHECKED_REPLICAS);
+                ? Verification.failed(CheckResult.COMMANDS_REFUSED, node, more)
+                : Verification.passed(CheckResult.CHECKED_REPLICAS);
     }
 
     private Optional<InfoReply> caughtUp(NodeId replica, InfoReply ofMaster, Set<NodeId> behind) {

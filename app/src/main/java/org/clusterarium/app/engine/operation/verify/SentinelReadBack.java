@@ -7,14 +7,14 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ConfigValue;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 
 /** Asks a Sentinel for the result of a step. Create it before the step begins. Blocks. */
 final class SentinelReadBack {
-    private static final Verification PASSED = Verification.passed(PlanObstacle.CHECKED_SENTINELS);
+    private static final Verification PASSED = Verification.passed(CheckResult.CHECKED_SENTINELS);
     /** A Sentinel reads its clock only ten times per second. */
     private static final long CLOCK_TOLERANCE_MILLIS = 500;
 
@@ -38,7 +38,7 @@ final class SentinelReadBack {
                         .filter(value -> ConfigValue.areSame(value, set.value()))
                         .map(same -> PASSED)
                         .orElse(Verification.unverified(
-                                PlanObstacle.CHECK_OTHER_VALUE, set.sentinel().hostAndPort(), set.option()));
+                                CheckResult.CHECK_OTHER_VALUE, set.sentinel().hostAndPort(), set.option()));
         };
     }
 
@@ -48,7 +48,7 @@ final class SentinelReadBack {
                 .map(fields -> hasAddress(fields, step.master())
                         ? PASSED
                         : Verification.unverified(
-                                PlanObstacle.CHECK_OTHER_VALUE, step.sentinel().hostAndPort(), step.name()))
+                                CheckResult.CHECK_OTHER_VALUE, step.sentinel().hostAndPort(), step.name()))
                 .orElseGet(() -> passIf(false, step.sentinel()));
     }
 
@@ -63,7 +63,7 @@ final class SentinelReadBack {
     }
 
     private static Verification passIf(boolean isChanged, NodeAddress sentinel) {
-        return isChanged ? PASSED : Verification.failed(PlanObstacle.NOT_CHANGED, sentinel.hostAndPort());
+        return isChanged ? PASSED : Verification.failed(CheckResult.NOT_CHANGED, sentinel.hostAndPort());
     }
 
     /** Whether the master's {@code role-reported-time} has restarted during the step, as SENTINEL RESET makes it do. */

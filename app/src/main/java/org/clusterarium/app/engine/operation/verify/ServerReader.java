@@ -19,7 +19,7 @@ import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -45,7 +45,7 @@ public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime t
         NoAnswer(NodeAddress server, NodeReply reply) {
             super(reply.complaint());
             result = Verification.unverified(
-                    PlanObstacle.CHECK_UNANSWERED, server.hostAndPort(), Reason.fromReply(reply));
+                    CheckResult.CHECK_UNANSWERED, server.hostAndPort(), Reason.fromReply(reply));
         }
 
         Verification result() {

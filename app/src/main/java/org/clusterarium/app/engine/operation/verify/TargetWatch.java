@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.InfoReply;
-import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.topology.NodeId;
 
 /** Watches the masters that get keys in an operation, for losses that no reply shows. Any thread may use it. Every method blocks. */
@@ -78,8 +78,6 @@ public final class TargetWatch {
         // a restart or CONFIG RESETSTAT lowers the counter
         long before = evicted.merge(master, now.getAsLong(), Math::min);
         long rise = now.getAsLong() - before;
-        return rise > 0
-                ? Optional.of(Verification.failed(PlanObstacle.TARGET_EVICTED, master, rise))
-                : Optional.empty();
+        return rise > 0 ? Optional.of(Verification.failed(CheckResult.TARGET_EVICTED, master, rise)) : Optional.empty();
     }
 }

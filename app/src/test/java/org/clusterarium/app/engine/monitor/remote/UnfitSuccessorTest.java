@@ -36,12 +36,12 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
@@ -529,7 +529,7 @@ class UnfitSuccessorTest {
 
             Await.until("the polls show its end", () -> staleness.get().isBlocking());
             assertThat(staleness.get().differences())
-                    .allMatch(one -> one.reason().what() == PlanObstacle.CLOSED_SINCE);
+                    .allMatch(one -> one.reason().what() == Drift.CLOSED_SINCE);
         }
     }
 

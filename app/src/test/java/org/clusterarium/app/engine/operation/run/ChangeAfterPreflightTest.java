@@ -26,6 +26,7 @@ import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.Plan;
@@ -36,6 +37,7 @@ import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.plan.SentinelPlanner;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -73,7 +75,7 @@ class ChangeAfterPreflightTest {
             NodeId replica = new NodeId(cluster.server(3).ask("CLUSTER", "MYID"));
 
             assertThat(failures(cluster, removalOf(replica), () -> cluster.send(3, "CLUSTER", "FAILOVER", "TAKEOVER")))
-                    .contains(PlanObstacle.ROLE_CHANGED);
+                    .contains(Drift.ROLE_CHANGED);
             assertThat(cluster.server(1).ask("CLUSTER", "NODES")).contains(replica.value());
         }
     }
@@ -137,7 +139,7 @@ class ChangeAfterPreflightTest {
                             servers,
                             picture -> SentinelPlanner.forgetDead(picture, TestDeployment.MASTER_NAME),
                             failover))
-                    .containsExactly(PlanObstacle.ROLE_CHANGED);
+                    .containsExactly(Drift.ROLE_CHANGED);
             assertThat(sentinel.log()).doesNotContain("+reset-master");
         }
     }
@@ -158,7 +160,7 @@ class ChangeAfterPreflightTest {
             };
 
             assertThat(failures(servers, picture -> FailoverPlanner.plan(picture, request), restart))
-                    .containsExactly(PlanObstacle.RESTARTED_SINCE);
+                    .containsExactly(Drift.RESTARTED_SINCE);
         }
     }
 
@@ -192,7 +194,7 @@ class ChangeAfterPreflightTest {
 
             assertThat(failures(
                             cluster, picture -> ReplicatePlanner.plan(picture, replica, Optional.of(master)), () -> {}))
-                    .contains(PlanObstacle.MASTER_GONE);
+                    .contains(Drift.MASTER_GONE);
 
             death.join();
             assertThat(synced.ask("INFO")).contains("role:master");
@@ -221,7 +223,7 @@ class ChangeAfterPreflightTest {
                                     List.of(),
                                     steps),
                             () -> {}))
-                    .contains(PlanObstacle.TAKES_IT_NOT);
+                    .contains(StepObstacle.TAKES_IT_NOT);
             cluster.server(0).kill();
             Commands commands = new Commands(folder);
             commands.set("CLUSTERARIUM_STATE_DIR", folder.toString());
@@ -253,7 +255,7 @@ class ChangeAfterPreflightTest {
             cluster.send(2, "SET", "a", "kept");
             assertThat(failures(
                             cluster, removalOf(leaving).andThen(plan -> failingAfterTheSync(plan, other)), () -> {}))
-                    .contains(PlanObstacle.TAKES_IT_NOT);
+                    .contains(StepObstacle.TAKES_IT_NOT);
             Await.until(
                     "the drained master is a replica",
                     () -> cluster.server(0).ask("INFO").contains("master_link_status:up"));

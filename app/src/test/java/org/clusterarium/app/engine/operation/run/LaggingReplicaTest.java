@@ -12,8 +12,8 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
@@ -65,7 +65,7 @@ class LaggingReplicaTest {
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
             assertThat(TestOperations.now(operations).state().unverifiedReasons())
                     .extracting(Reason::what)
-                    .contains(PlanObstacle.CHECK_REPLICA_BEHIND);
+                    .contains(CheckResult.CHECK_REPLICA_BEHIND);
         }
     }
 
@@ -99,7 +99,7 @@ class LaggingReplicaTest {
                 () -> TestOperations.now(operations)
                         .awaited()
                         .map(Reason::what)
-                        .equals(Optional.of(PlanObstacle.CHECK_REPLICA_BEHIND)));
+                        .equals(Optional.of(CheckResult.CHECK_REPLICA_BEHIND)));
         return operations;
     }
 }

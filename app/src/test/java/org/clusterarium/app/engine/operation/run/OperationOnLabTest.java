@@ -35,10 +35,10 @@ import org.clusterarium.model.plan.BackupPlanner;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
@@ -468,7 +468,7 @@ class OperationOnLabTest {
                     () -> operations.current().orElseThrow().state().phase() == OperationPhase.FAILED);
             OperationState state = operations.current().orElseThrow().state();
             assertThat(state.reason(state.steps(StepStatus.FAILED).getFirst().number()))
-                    .hasValueSatisfying(why -> assertThat(why.what()).isEqualTo(PlanObstacle.BACKUP_TORN));
+                    .hasValueSatisfying(why -> assertThat(why.what()).isEqualTo(CopyObstacle.BACKUP_TORN));
             assertThat(saved.resolve("nodes.json")).doesNotExist();
         }
     }

@@ -10,9 +10,10 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.ReshardPlanner;
@@ -40,10 +41,10 @@ class RestartedTargetTest {
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
             assertThat(TestOperations.now(operations).state().unverifiedReasons())
-                    .containsExactly(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+                    .containsExactly(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, target));
             assertThat(TestOperations.now(operations).state().checks())
                     .extracting(Reason::what)
-                    .doesNotContain(PlanObstacle.CHECKED_KEYS);
+                    .doesNotContain(CheckResult.CHECKED_KEYS);
         }
     }
 
@@ -69,7 +70,7 @@ class RestartedTargetTest {
                 TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
                 assertThat(TestOperations.now(operations).state().unverifiedReasons())
-                        .containsExactly(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+                        .containsExactly(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, target));
             }
         }
     }
@@ -95,7 +96,7 @@ class RestartedTargetTest {
                 TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
                 assertThat(TestOperations.now(operations).state().unverifiedReasons())
-                        .containsExactly(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+                        .containsExactly(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, target));
             }
         }
     }
@@ -136,9 +137,9 @@ class RestartedTargetTest {
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
             assertThat(TestOperations.now(operations).state().unverifiedReasons())
-                    .contains(Reason.of(PlanObstacle.CHECK_NOT_FORGOTTEN, dead, leaving))
+                    .contains(Reason.of(CheckResult.CHECK_NOT_FORGOTTEN, dead, leaving))
                     .extracting(Reason::what)
-                    .contains(PlanObstacle.REPLICA_NOT_MOVED);
+                    .contains(Leftover.REPLICA_NOT_MOVED);
         }
     }
 

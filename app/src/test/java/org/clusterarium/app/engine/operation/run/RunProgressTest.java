@@ -14,10 +14,10 @@ import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.ClusterPicture;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
@@ -84,7 +84,7 @@ class RunProgressTest {
 
     @Test
     void theReasonForWaitingIsReportedOnce() {
-        Optional<Reason> successor = Optional.of(Reason.of(PlanObstacle.HEIR_MISSING, id(1)));
+        Optional<Reason> successor = Optional.of(Reason.of(StepObstacle.HEIR_MISSING, id(1)));
         progress.awaits(successor);
         assertThat(told).as("nothing has begun").isEmpty();
         attempt(4, 0, 100);
@@ -107,7 +107,7 @@ class RunProgressTest {
         report(4, 0, 100);
         nanos += TimeUnit.SECONDS.toNanos(2);
         assertThat(now().remainingMillis()).isEmpty();
-        assertThat(now().awaited()).contains(Reason.of(PlanObstacle.NOTHING_MOVES));
+        assertThat(now().awaited()).contains(Reason.of(StepObstacle.NOTHING_MOVES));
 
         report(4, 0, 101);
         assertThat(now().awaited()).isEmpty();
@@ -137,7 +137,7 @@ class RunProgressTest {
         assertThat(now().awaited()).isEmpty();
 
         nanos += TimeUnit.SECONDS.toNanos(6);
-        assertThat(now().awaited()).contains(Reason.of(PlanObstacle.NOTHING_MOVES));
+        assertThat(now().awaited()).contains(Reason.of(StepObstacle.NOTHING_MOVES));
     }
 
     @Test

@@ -32,11 +32,12 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -119,7 +120,7 @@ class SlotHandoverTest {
             return reply;
         });
 
-        assertThat(end.unverifiedReasons()).extracting(Reason::what).contains(PlanObstacle.SERVED_HALF_MOVED);
+        assertThat(end.unverifiedReasons()).extracting(Reason::what).contains(CheckResult.SERVED_HALF_MOVED);
         Await.until(
                 "the target serves the write",
                 () -> cluster.send(1, "GET", "new" + KEY).equals(NodeReply.Text.of("written")));
@@ -210,7 +211,7 @@ class SlotHandoverTest {
             return NodeReply.Unreachable.CLOSED;
         });
 
-        assertThat(end.unverifiedReasons()).contains(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, id(0)));
+        assertThat(end.unverifiedReasons()).contains(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, id(0)));
         cluster.send(1, "CLUSTER", "SETSLOT", "0", "NODE", id(1).value());
         assertThat(cluster.server(1).ask("GET", KEY)).isEqualTo("newer");
     }
@@ -236,7 +237,7 @@ class SlotHandoverTest {
             assertThat(cluster.send(4, command, prefix + KEY).isOk()).isTrue();
 
             assertThat(check.repeat(id(4), List.of(), new HashSet<>()))
-                    .contains(Verification.unverified(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+                    .contains(Verification.unverified(CheckResult.CHECK_TARGET_RESTARTED, target));
         }
     }
 
@@ -255,7 +256,7 @@ class SlotHandoverTest {
             return new NodeReply.Error("ERR refused");
         });
 
-        assertThat(problem).map(Reason::what).contains(PlanObstacle.SLOTS_TAKEN);
+        assertThat(problem).map(Reason::what).contains(Drift.SLOTS_TAKEN);
     }
 
     private String port(int server) {

@@ -16,10 +16,10 @@ import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -63,7 +63,7 @@ class KeepTargetTest {
 
     private static OperationState afterRestartOf(NodeId master) {
         return STATE.after(
-                new OperationEvent.Verified(0, Verification.unverified(PlanObstacle.CHECK_TARGET_RESTARTED, master)));
+                new OperationEvent.Verified(0, Verification.unverified(CheckResult.CHECK_TARGET_RESTARTED, master)));
     }
 
     private StepContext context(boolean ownCopies, OperationState state) {

@@ -18,12 +18,14 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelObstacle;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
@@ -65,7 +67,7 @@ class SentinelFailoverStepTest {
         first.isBusy = false;
         time.pass(1);
 
-        assertThat(step.failure().map(Reason::what)).contains(PlanObstacle.FAILOVER_GIVEN_UP);
+        assertThat(step.failure().map(Reason::what)).contains(SentinelObstacle.FAILOVER_GIVEN_UP);
         assertThat(master.follows).isEmpty();
     }
 
@@ -107,7 +109,7 @@ class SentinelFailoverStepTest {
 
         time.pass(11);
 
-        assertThat(step.failure().map(Reason::what)).contains(PlanObstacle.FAILOVER_CALLED_OFF);
+        assertThat(step.failure().map(Reason::what)).contains(StepObstacle.FAILOVER_CALLED_OFF);
         assertThat(first.isBusy).isFalse();
         assertThat(master.isPaused).isFalse();
     }
@@ -120,7 +122,7 @@ class SentinelFailoverStepTest {
         first.hangs = true;
         time.pass(20);
 
-        assertThat(step.failure().map(Reason::what)).contains(PlanObstacle.SENTINEL_HANGS);
+        assertThat(step.failure().map(Reason::what)).contains(SentinelObstacle.SENTINEL_HANGS);
         assertThat(master.isPaused).isFalse();
     }
 
@@ -151,7 +153,7 @@ class SentinelFailoverStepTest {
 
         assertThat(master.follows).isEqualTo(REPLICA_HOST);
         assertThat(step.progress().verifications)
-                .containsExactly(Verification.unverified(PlanObstacle.WRITES_NOT_PAUSED, MASTER));
+                .containsExactly(Verification.unverified(CheckResult.WRITES_NOT_PAUSED, MASTER));
     }
 
     @Test
@@ -165,7 +167,7 @@ class SentinelFailoverStepTest {
 
         assertThat(step.isComplete()).isTrue();
         assertThat(step.progress().verifications)
-                .containsExactly(Verification.unverified(PlanObstacle.MASTER_MAY_WAKE, MASTER));
+                .containsExactly(Verification.unverified(CheckResult.MASTER_MAY_WAKE, MASTER));
     }
 
     @Test
@@ -183,7 +185,7 @@ class SentinelFailoverStepTest {
 
         assertThat(step.isComplete()).isTrue();
         assertThat(step.progress().verifications)
-                .containsExactly(Verification.unverified(PlanObstacle.WRITES_NOT_PAUSED, MASTER));
+                .containsExactly(Verification.unverified(CheckResult.WRITES_NOT_PAUSED, MASTER));
     }
 
     @Test
@@ -197,7 +199,7 @@ class SentinelFailoverStepTest {
 
         assertThat(step.isComplete()).isTrue();
         assertThat(step.progress().verifications)
-                .containsExactly(Verification.unverified(PlanObstacle.MASTER_MAY_WAKE, MASTER));
+                .containsExactly(Verification.unverified(CheckResult.MASTER_MAY_WAKE, MASTER));
     }
 
     @Test

@@ -21,6 +21,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
@@ -30,6 +31,7 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -79,12 +81,12 @@ class WaitingStepsTest {
         assertThat(step.awaited()).isEmpty();
         clock.pass(4);
         assertThat(step.awaited()).hasValueSatisfying(why -> {
-            assertThat(why.what()).isEqualTo(PlanObstacle.GIVES_NO_ANSWER);
+            assertThat(why.what()).isEqualTo(StepObstacle.GIVES_NO_ANSWER);
             assertThat(why.facts()).startsWith(AWAY);
         });
         clock.pass(900);
         assertThat(step.awaited()).isEmpty();
-        assertThat(step.failure().orElseThrow().what()).isEqualTo(PlanObstacle.AFTER);
+        assertThat(step.failure().orElseThrow().what()).isEqualTo(StepObstacle.AFTER);
     }
 
     @Test
@@ -169,7 +171,7 @@ class WaitingStepsTest {
 
         assertThat(failover.isComplete()).isTrue();
         assertThat(failover.progress().verifications())
-                .containsExactly(Verification.passed(PlanObstacle.CHECKED_MIGRATED, AWAY));
+                .containsExactly(Verification.passed(CheckResult.CHECKED_MIGRATED, AWAY));
         assertThat(other.failure().orElseThrow().text())
                 .contains("is no longer a replica of", "to a master that had no replica");
     }
@@ -186,7 +188,7 @@ class WaitingStepsTest {
                 "");
         RunningStep step = start(context, new PlanStep.DeleteCopies(AWAY, OTHER, SlotSet.ofSlots(List.of(100)), false));
         assertThat(step.failure()).hasValueSatisfying(why -> {
-            assertThat(why.what()).isEqualTo(PlanObstacle.LISTS_NO_KEYS);
+            assertThat(why.what()).isEqualTo(StepObstacle.LISTS_NO_KEYS);
             assertThat(why.text()).endsWith(": connection refused").doesNotContain("10.0.0.1");
         });
     }
