@@ -172,8 +172,8 @@ public final class OperationService implements SessionWork {
 
     /** Releases the journal if no attempt can be prepared. The user can then resume the operation once the cause is fixed. */
     private OperationProgress launchOrRelease(
-            OperationRun operation, ClusterLock lock, Supplier<OperationRun.Attempt> preparation) {
-        OperationRun.Attempt attempt;
+            OperationRun operation, ClusterLock lock, Supplier<Attempts.Attempt> preparation) {
+        Attempts.Attempt attempt;
         try {
             attempt = preparation.get();
         } catch (RuntimeException refused) {
@@ -378,7 +378,7 @@ public final class OperationService implements SessionWork {
     }
 
     /** Makes the operation the latest one, and runs its steps on a new thread. */
-    private OperationProgress launch(OperationRun operation, ClusterLock lock, OperationRun.Attempt attempt) {
+    private OperationProgress launch(OperationRun operation, ClusterLock lock, Attempts.Attempt attempt) {
         Thread thread = Thread.ofPlatform().name("operation").daemon().unstarted(() -> {
             Runnable release = session.gateway().holdServers();
             try {
