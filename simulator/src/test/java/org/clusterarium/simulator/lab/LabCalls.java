@@ -3,6 +3,7 @@ package org.clusterarium.simulator.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.model.deployment.NodeReply;
@@ -36,6 +37,15 @@ final class LabCalls {
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("still no " + what).isLessThan(deadline);
             TimeUnit.MILLISECONDS.sleep(5);
+        }
+    }
+
+    /** Whether a replica confirms the writes of this connection within 100 ms. */
+    static boolean isConfirmed(OperatorConnection client) {
+        try {
+            return client.call("WAIT", "1", "100").equals(new NodeReply.Int(1));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.simulator.lab.LabCalls.await;
 import static org.clusterarium.simulator.lab.LabCalls.call;
+import static org.clusterarium.simulator.lab.LabCalls.isConfirmed;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNode;
@@ -18,14 +20,17 @@ import org.junit.jupiter.api.Test;
 /** What clients see when something is wrong with one host of a lab: its line, its disk or its address. */
 class LabHostFaultsTest {
     private static final LabOptions CLUSTER = new LabOptions(3, 3, 1, 0, 1_000);
+    /** No delay in these tests makes a node of this lab fail. */
+    private static final LabOptions PATIENT = new LabOptions(3, 3, 1, 0, 60_000);
+
     private static final LabOptions WATCHED = new LabOptions(3, 1, 2, 0, 1_000, "redis-7.0", 3);
 
-    private static void inject(EmbeddedLab lab, Fault fault) throws Exception {
+    static void inject(EmbeddedLab lab, Fault fault) throws Exception {
         lab.inject(fault).toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 
     /** A master, which LabFormation puts on the first port of each host. */
-    private static NodeAddress master(EmbeddedLab lab, String host) {
+    static NodeAddress master(EmbeddedLab lab, String host) {
         return lab.nodes().stream()
                 .filter(node -> node.host().name().equals(host))
                 .map(LabNode::address)
@@ -35,7 +40,7 @@ class LabHostFaultsTest {
                 .orElseThrow();
     }
 
-    private static String ownKey(NodeAddress master) {
+    static String ownKey(NodeAddress master) {
         int number = 0;
         while (!call(master, "SET", "key" + number, "before").equals("OK")) {
             number++;
@@ -43,20 +48,10 @@ class LabHostFaultsTest {
         return "key" + number;
     }
 
-    private static long millisFor(NodeAddress node, String... command) {
-        long start = System.nanoTime();
-        call(node, command);
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-    }
-
-    /** Until a replica has confirmed a write. */
-    private static long millisToReplica(NodeAddress master, String key, String value) throws Exception {
-        try (OperatorConnection client = new OperatorConnection(master)) {
-            long start = System.nanoTime();
-            client.call("SET", key, value);
-            client.call("WAIT", "1", "10000");
-            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-        }
+    /** Writes a key, and returns whether a replica has confirmed that within 100 ms. The connection can ask again. */
+    private static boolean isConfirmedAtOnce(OperatorConnection client, String key, String value) throws IOException {
+        client.call("SET", key, value);
+        return isConfirmed(client);
     }
 
     /** What a replica has of a key, read as a replica. */
@@ -104,16 +99,25 @@ class LabHostFaultsTest {
 
     @Test
     void oneSlowLineDelaysOneHostAndANarrowOneWhatIsLarge() throws Exception {
-        try (EmbeddedLab lab = EmbeddedLab.start(CLUSTER)) {
-            NodeAddress near = master(lab, "host01");
-            String key = ownKey(near);
-            inject(lab, new Fault.SlowLine("host01", 60_000, 70_000, 0));
-            assertThat(millisToReplica(near, key, "slow")).isGreaterThanOrEqualTo(120);
+        try (EmbeddedLab lab = EmbeddedLab.start(PATIENT);
+                OperatorConnection client = new OperatorConnection(master(lab, "host01"))) {
+            String key = ownKey(master(lab, "host01"));
+            client.call("SET", key, "quick");
+            await("a replica that is in sync", () -> isConfirmed(client));
 
-            inject(lab, new Fault.NarrowLine("host01", 200));
-            assertThat(millisToReplica(near, key, "x".repeat(100_000))).isGreaterThan(400);
+            inject(lab, new Fault.SlowLine("host01", 1_500_000, 1_500_000, 0));
+            assertThat(isConfirmedAtOnce(client, key, "slow")).isFalse();
+            await("the late confirmation", () -> isConfirmed(client));
             inject(lab, new Fault.HealLine("host01"));
-            assertThat(millisToReplica(near, key, "y".repeat(100_000))).isLessThan(400);
+
+            inject(lab, new Fault.NarrowLine("host01", 25));
+            assertThat(isConfirmedAtOnce(client, key, "x".repeat(100_000))).isFalse();
+            await("the confirmation of the large value", () -> isConfirmed(client));
+
+            inject(lab, new Fault.HealLine("host01"));
+            // the narrow line would need 200 s for this, so the wait would fail
+            client.call("SET", key, "y".repeat(5_000_000));
+            await("the confirmation over the healed line", () -> isConfirmed(client));
         }
     }
 
@@ -145,9 +149,16 @@ class LabHostFaultsTest {
     void aSlowDiskDelaysEveryWriteToIt() throws Exception {
         try (EmbeddedLab lab = EmbeddedLab.start(WATCHED)) {
             NodeAddress sentinel = lab.sentinels().getFirst().address();
-            inject(lab, new Fault.SlowDisk("host01", 300_000));
-            assertThat(millisFor(sentinel, "SENTINEL", "FLUSHCONFIG")).isGreaterThanOrEqualTo(300);
-            assertThat(call(sentinel, "SENTINEL", "FLUSHCONFIG")).isEqualTo("OK");
+            inject(lab, new Fault.SlowDisk("host01", 1_500_000));
+            FutureTask<String> slow = new FutureTask<>(() -> call(sentinel, "SENTINEL", "FLUSHCONFIG"));
+            Thread.startVirtualThread(slow);
+            for (int write = 0; write < 3; write++) {
+                assertThat(call(lab.sentinels().getLast().address(), "SENTINEL", "FLUSHCONFIG"))
+                        .isEqualTo("OK");
+            }
+            assertThat(slow).as("later writes on another host end first").isNotDone();
+            assertThat(slow.get()).isEqualTo("OK");
+            inject(lab, new Fault.HealDisk("host01"));
 
             inject(lab, new Fault.FullDisk("host01"));
             assertThat(call(sentinel, "SENTINEL", "FLUSHCONFIG")).startsWith("ERR");

@@ -3,6 +3,7 @@ package org.clusterarium.simulator.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.simulator.lab.LabCalls.await;
 import static org.clusterarium.simulator.lab.LabCalls.call;
+import static org.clusterarium.simulator.lab.LabCalls.isConfirmed;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -91,24 +92,23 @@ class LabNetworkTest {
 
     @Test
     void aSlowNetworkMakesReplicasConfirmLate() throws Exception {
-        try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 1, 0, 2_000))) {
+        try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 1, 0, 60_000))) {
             String key = key(lab);
-            inject(lab, new Fault.NetworkLatency(40_000, 50_000, 0));
             NodeAddress master = nodes(lab, true).stream()
                     .filter(node -> call(node, "GET", key).equals("before"))
                     .findFirst()
                     .orElseThrow();
 
-            long start;
             // WAIT is about the writes of its own connection
             try (OperatorConnection client = new OperatorConnection(master)) {
-                start = System.nanoTime();
+                client.call("SET", key, "quick");
+                await("a replica that is in sync", () -> isConfirmed(client));
+
+                inject(lab, new Fault.NetworkLatency(1_500_000, 1_500_000, 0));
                 client.call("SET", key, "after");
-                client.call("WAIT", "1", "2000");
+                assertThat(isConfirmed(client)).isFalse();
+                await("the late confirmation", () -> isConfirmed(client));
             }
-            assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start))
-                    .as("there and back")
-                    .isBetween(80L, 2_000L);
             inject(lab, new Fault.HealAll());
         }
     }

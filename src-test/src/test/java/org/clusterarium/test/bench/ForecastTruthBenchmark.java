@@ -12,13 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import org.clusterarium.model.forecast.Forecast;
 import org.clusterarium.model.forecast.ForecastRun;
 import org.clusterarium.test.server.CliNode.Kind;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real servers replace a dead master within the times that were forecast. {@link ForecastBenchmark} compares the distributions. */
-@Tag("slow")
-class ForecastTruthTest {
+class ForecastTruthBenchmark {
     private static final int DEATHS = 3;
     private static final int TIMEOUT_MILLIS = 1_000;
     /** The test machine has other things to do. */
