@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts plans and journals of format 1 into the present format. It works on text alone, so a change of a record cannot change what an earlier file means.
+ * Knows what earlier releases stored: the names of their files and passwords, and how to convert plans and journals of format 1.
+ * It works on text alone, so a change of a record cannot change what an earlier file means.
  *
  * <p>Format 1 had no names for the fields of a line, and two layouts. The <em>tagged</em> layout begins each line with a word that says what the line is, and its
  * lists reach to the end of the line. The later <em>counted</em> layout gives the size of each list first. In both, lines gained fields at their end.
@@ -119,6 +120,16 @@ public final class EarlierFormats {
             file.out.append(file.fill(" timeMillis: _ event: ")).append(file.ofKind(earlier.word(), EVENTS, "event"));
         }
         return file.out + (earlier.isTruncated() ? " timeMillis:" : "");
+    }
+
+    /** The name of a connection's event file before names had a tag for their case. */
+    public static String eventFileName(String urlEncodedConnection) {
+        return urlEncodedConnection + ".events";
+    }
+
+    /** The keychain account of a secret before accounts on Windows had a tag for their case. */
+    public static String keychainAccount(String purpose, String connection) {
+        return purpose + ":" + connection;
     }
 
     /** The converted parts of a plan, which a plan file and a journal arrange differently. */

@@ -112,13 +112,9 @@ final class Block {
         return all;
     }
 
-    /** All numbers of a column. Those that a block of an earlier version did not have are unknown. */
+    /** All numbers of a column. */
     long[] column(int column) throws DamagedException {
         long[] numbers = new long[rows];
-        if (column >= isDeflated.length) {
-            Arrays.fill(numbers, UNKNOWN);
-            return numbers;
-        }
         try {
             byte[] packed = Arrays.copyOfRange(bytes, starts[column], starts[column + 1]);
             Cursor cursor = new Cursor(isDeflated[column] ? inflate(packed) : packed);

@@ -23,7 +23,6 @@ import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.storage.EditedText;
 import org.clusterarium.app.engine.storage.Keychain;
 import org.clusterarium.app.engine.storage.KnownServers;
-import org.clusterarium.app.engine.storage.OwnerOnly;
 import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.app.engine.storage.SettingsFile;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -252,13 +251,11 @@ public record Environment(
     }
 
     private Path ownFolder(String name) {
-        return OwnerOnly.restricted(stateFolder().resolve(name));
+        return stateFolder().resolve(name);
     }
 
     /** Where the journals of operations are; it need not exist. */
     public Path journals() {
-        // restrict the backup folder too: an earlier version may have left both folders open to other users
-        backups();
         return ownFolder("operations");
     }
 

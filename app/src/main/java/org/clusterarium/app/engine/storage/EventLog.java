@@ -12,6 +12,7 @@ import java.util.Map;
 import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.recording.PastEventsText;
+import org.clusterarium.model.text.EarlierFormats;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -43,11 +44,11 @@ public final class EventLog {
         file = file(folder, connection);
     }
 
-    /** The event file of a connection. Uses the file of earlier versions, without a {@link CaseTag}, if it exists. */
+    /** The event file of a connection. A file that exists keeps its name. */
     private static Path file(Path folder, String connection) {
-        String name = URLEncoder.encode(connection, StandardCharsets.UTF_8).replace("*", "%2A") + ".events";
-        Path earlier = folder.resolve(name);
-        return Files.isRegularFile(earlier) ? earlier : folder.resolve(CaseTag.of(connection) + name);
+        String name = URLEncoder.encode(connection, StandardCharsets.UTF_8).replace("*", "%2A");
+        Path earlier = folder.resolve(EarlierFormats.eventFileName(name));
+        return Files.isRegularFile(earlier) ? earlier : folder.resolve(CaseTag.of(connection) + name + ".events");
     }
 
     /** Deletes what was kept of a connection. */

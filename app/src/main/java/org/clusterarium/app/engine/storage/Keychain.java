@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.model.text.EarlierFormats;
 import org.clusterarium.model.text.OperatingSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,14 +103,12 @@ public final class Keychain {
         }
     }
 
-    /**
-     * The account names of a secret; new secrets go to the first. Windows ignores case, so there the first name has a {@link CaseTag}.
-     * The second name has none: earlier versions used it.
-     */
+    /** The account names of a secret; new secrets go to the first. Windows ignores case, so there that name has a {@link CaseTag}. */
     private List<String> accounts(String connection, Purpose purpose) {
-        String account = purpose.name().toLowerCase(Locale.ROOT) + ":" + connection;
-        return system == OperatingSystem.WINDOWS
-                ? List.of(CaseTag.of(connection) + account, account)
-                : List.of(account);
+        String kind = purpose.name().toLowerCase(Locale.ROOT);
+        String tag = system == OperatingSystem.WINDOWS ? CaseTag.of(connection) : "";
+        return Stream.of(tag + kind + ":" + connection, EarlierFormats.keychainAccount(kind, connection))
+                .distinct()
+                .toList();
     }
 }

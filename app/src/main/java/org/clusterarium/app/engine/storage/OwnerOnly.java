@@ -45,21 +45,6 @@ public final class OwnerOnly {
         return Files.createDirectories(folder, attributes(folder, FOLDER));
     }
 
-    /** Restricts a folder of this application to its owner, if an earlier version left it open. A missing folder, or one of another user, stays as it is. */
-    public static Path restricted(Path folder) {
-        try {
-            if (isPosix(folder)
-                    && Files.isDirectory(folder)
-                    && !Files.getPosixFilePermissions(folder).equals(FOLDER)) {
-                Files.setPosixFilePermissions(folder, FOLDER);
-            }
-        } catch (IOException ofAnotherUser) {
-            System.getLogger(OwnerOnly.class.getName())
-                    .log(System.Logger.Level.DEBUG, "The permissions of {0} stay: {1}", folder, ofAnotherUser);
-        }
-        return folder;
-    }
-
     /**
      * Opens a text file for appending; creates file and folder if necessary. A last line that was cut off, as by a full disk, is terminated first, so that it does
      * not corrupt the next line.

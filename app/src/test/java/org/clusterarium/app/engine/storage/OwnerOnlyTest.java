@@ -37,9 +37,6 @@ class OwnerOnlyTest {
         assertThat(permissions(folder.resolve("state"))).isEqualTo("rwx------");
         assertThat(permissions(inner)).isEqualTo("rwx------");
         assertThat(permissions(inner.resolve("log"))).isEqualTo("rw-------");
-        assertThat(permissions(OwnerOnly.restricted(folder)))
-                .as("left open by an earlier version")
-                .isEqualTo("rwx------");
     }
 
     @Test

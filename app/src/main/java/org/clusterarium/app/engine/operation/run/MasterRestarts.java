@@ -124,7 +124,7 @@ public final class MasterRestarts {
         if (noted.isPresent()) {
             return info.showsLossyRestart(noted.get().runId());
         }
-        // older journals have no run ids
+        // a journal has no run id if the master did not report one, or if it was converted from format 1
         long elapsedMillis = System.currentTimeMillis() - startedMillis;
         return info.number("uptime_in_seconds").stream()
                 .anyMatch(seconds -> seconds * 1_000 + UPTIME_ERROR_MILLIS < elapsedMillis);
