@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
@@ -23,16 +26,18 @@ import tools.jackson.databind.ObjectMapper;
 
 /** Keys travel no faster than the person permits, by whichever step they do. */
 class ThrottleCommandTest {
-    private static final int KEYS = 150;
-    private static final int KEYS_PER_SECOND = 100;
-    /** What may leave at once: a twentieth of a second's worth. SCAN gives whole buckets, of which the last ones may be larger. */
-    private static final double MIN_SECONDS = (KEYS - KEYS_PER_SECOND / 5.0) / KEYS_PER_SECOND;
-
-    @TempDir
-    private Path folder;
+    static final int KEYS = 150;
+    static final int KEYS_PER_SECOND = 100;
+    /** A batch holds a twentieth of a second's worth. SCAN gives whole buckets, so some batches are larger. */
+    private static final int MIN_BATCHES = KEYS / (KEYS_PER_SECOND / 5);
 
     @Test
-    void importsAndMovesOfSlotsKeepTheThrottle() throws JacksonException {
+    void importsAndMovesOfSlotsKeepTheThrottle(@TempDir Path folder) throws JacksonException {
+        importAndReshard(folder);
+    }
+
+    /** Returns the seconds that each of the two commands reports. */
+    static List<Double> importAndReshard(Path folder) throws JacksonException {
         Commands commands = new Commands(folder);
         try (TestDeployment cluster = TestDeployment.cluster(2, 0);
                 RedisProcess source = RedisProcess.start()) {
@@ -41,15 +46,18 @@ class ThrottleCommandTest {
             String[] importing = {
                 "cluster", "import", seed, "--from", source.address().hostAndPort(), "--yes", "--json"
             };
-            assertLasts(commands, importing);
+            double imported = runThrottled(commands, importing);
+            assertSmallBatches(source.ask("INFO", "commandstats"));
 
             int slot = HashSlot.of("user".getBytes(StandardCharsets.US_ASCII));
             int owner = slot < HashSlot.COUNT / 2 ? 0 : 1;
             String other = cluster.server(1 - owner).address().hostAndPort();
             String[] reshard = {"cluster", "reshard", seed, "--to", other, "--slots", "8192", "--yes", "--json"};
-            assertLasts(commands, reshard);
+            double resharded = runThrottled(commands, reshard);
+            assertSmallBatches(cluster.server(owner).ask("INFO", "commandstats"));
             assertThat(((NodeReply.Int) cluster.send(1 - owner, "DBSIZE")).value())
                     .isEqualTo(KEYS);
+            return List.of(imported, resharded);
         }
     }
 
@@ -66,13 +74,19 @@ class ThrottleCommandTest {
         }
     }
 
-    private static void assertLasts(Commands commands, String... words) throws JacksonException {
+    private static void assertSmallBatches(String commandStats) {
+        Matcher calls = Pattern.compile("cmdstat_migrate:calls=(\\d+)").matcher(commandStats);
+        assertThat(calls.find()).as(commandStats).isTrue();
+        assertThat(Integer.parseInt(calls.group(1))).isGreaterThanOrEqualTo(MIN_BATCHES);
+    }
+
+    private static double runThrottled(Commands commands, String... words) throws JacksonException {
         String[] throttled = Arrays.copyOf(words, words.length + 2);
         throttled[words.length] = "--throttle";
         throttled[words.length + 1] = "" + KEYS_PER_SECOND;
         assertThat(commands.execute(throttled)).as(commands.said()).isZero();
         JsonNode end = new ObjectMapper().readTree(commands.out());
         assertThat(end.path("keys").asInt()).isEqualTo(KEYS);
-        assertThat(end.path("seconds").asDouble()).isGreaterThan(MIN_SECONDS);
+        return end.path("seconds").asDouble();
     }
 }
