@@ -2,10 +2,12 @@ package org.clusterarium.app.engine.operation.step;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -18,6 +20,9 @@ final class ImportScan {
     private final PlanStep.ImportKeys step;
     private final SequencedMap<ByteBuffer, byte[]> listed = new LinkedHashMap<>();
     private CompletableFuture<List<NodeReply>> ahead = CompletableFuture.completedFuture(List.of());
+    /** SCAN repeats keys when the source's table shrinks, and these may not have left yet when the next page is read. */
+    private final Set<ByteBuffer> lastTaken = new HashSet<>();
+
     private String cursor = "0";
     private boolean hasEnded;
 
@@ -41,7 +46,12 @@ final class ImportScan {
             }
             cursor = cursorOf(page);
             hasEnded = cursor.equals("0");
-            page.items().getLast().texts().forEach(key -> listed.put(ByteBuffer.wrap(key), key));
+            for (byte[] key : page.items().getLast().texts()) {
+                ByteBuffer name = ByteBuffer.wrap(key);
+                if (!lastTaken.contains(name)) {
+                    listed.put(name, key);
+                }
+            }
         }
         return Optional.empty();
     }
@@ -52,6 +62,8 @@ final class ImportScan {
         while (keys.size() < maxKeys && !listed.isEmpty()) {
             keys.add(listed.sequencedValues().removeFirst());
         }
+        lastTaken.clear();
+        keys.forEach(key -> lastTaken.add(ByteBuffer.wrap(key)));
         if (!hasEnded && listed.size() < maxKeys) {
             int pages = Math.ceilDiv(maxKeys, Distance.MAX_SCAN_KEYS);
             ahead = read(cursor, maxKeys / pages, pages, new ArrayList<>());
