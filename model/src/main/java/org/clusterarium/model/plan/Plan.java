@@ -73,6 +73,11 @@ public record Plan(
         return new Plan(kind, madeFor, nodes, steps, balance, silent, servers);
     }
 
+    /** Joins one or more plans into one that carries them out in this order. */
+    public static Plan inOrder(List<Plan> parts) {
+        return parts.stream().reduce((first, next) -> next.after(first)).orElseThrow();
+    }
+
     /** Returns this plan with the steps of another plan for the same cluster prepended. */
     public Plan after(Plan first) {
         Map<NodeId, PlannedNode> all = new TreeMap<>();
