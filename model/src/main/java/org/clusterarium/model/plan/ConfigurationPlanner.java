@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -21,10 +22,17 @@ public final class ConfigurationPlanner {
      * @throws RefusedException if the option is a secret, which would appear in plans and journals
      */
     public static Plan plan(ClusterPicture picture, String option, String value, SortedMap<NodeId, String> before) {
+        SortedMap<NodeId, String> differing = new TreeMap<>(before);
+        differing.values().removeIf(value::equals);
+        return planForEach(picture, option, value, differing);
+    }
+
+    /** As {@link #plan}, but a node that has the value already gets a step too, which saves it. */
+    public static Plan planForEach(
+            ClusterPicture picture, String option, String value, SortedMap<NodeId, String> before) {
         requireNoSecret(option);
         PlanBuilder plan = PlanBuilder.of(PlanKind.CONFIGURE, picture);
         List<Map.Entry<NodeId, String>> changing = before.entrySet().stream()
-                .filter(node -> !node.getValue().equals(value))
                 .sorted(Map.Entry.comparingByKey(fullestMasterFirst(picture)))
                 .toList();
         changing.forEach(

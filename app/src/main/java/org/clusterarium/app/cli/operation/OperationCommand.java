@@ -322,6 +322,11 @@ public abstract class OperationCommand extends ServerCommand {
         return console.isConfirmed("Begin? Type yes: ");
     }
 
+    /** The JSON answer of a command that documents one of its own for this result; empty for that of all operations. */
+    protected Optional<Object> ownDocument(OperationState end) {
+        return Optional.empty();
+    }
+
     /** Returns the context for running the plan. Called after the user has confirmed it. */
     protected OperationContext prepare(Session session) throws IOException {
         return context(session);
@@ -359,7 +364,8 @@ public abstract class OperationCommand extends ServerCommand {
                 .withMethod(planned.method())
                 .withOpenSlots(openSlots)
                 .accepting(accepted());
-        OperationReport report = new OperationReport(console, environment, new PlainNames(now, plan.nodes()));
+        OperationReport report =
+                new OperationReport(console, environment, new PlainNames(now, plan.nodes()), this::ownDocument);
         try (OperationRun run = OperationRun.begin(
                 context, environment.journals(console::warn), plan, now, options, planned.pace(), report)) {
             untilBegun.close();

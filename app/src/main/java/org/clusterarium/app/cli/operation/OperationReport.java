@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.base.FixHints;
@@ -37,15 +38,12 @@ import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
-import org.clusterarium.model.plan.CopyObstacle;
-import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.LockObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.ReasonCode;
-import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.FindingWords;
@@ -66,16 +64,9 @@ final class OperationReport implements OperationListener {
             "no safe point was reached in time, so the operation is interrupted where it stands. What a server has begun may"
                     + " go on there. To continue, run clusterarium cluster resume HOST:PORT; to undo, add --roll-back.";
 
-    private static final String OLDER_AT_TARGET =
-            "The target has restarted or was replaced, and may have the older values. Look at these keys. cluster resume --replace lets those of the source win."
-                    + " Keys that only the target has are kept, even if clients have deleted them.";
-
-    private static final String OLDER_AT_SOURCE =
-            "The restarted master may have the older values. cluster resume --keep-target keeps those of the target."
-                    + " That loses what clients have written to these keys since the restart. --replace would let the values of the restarted master win.";
-
     private final Console console;
     private final Environment environment;
+    private final Function<OperationState, Optional<Object>> ownDocument;
     private final boolean isTerminal;
     private final long began = System.nanoTime();
     private long lastRewriteNanos = began;
@@ -92,8 +83,17 @@ final class OperationReport implements OperationListener {
     private @Nullable OperationRun currentRun;
     private @Nullable HandOverPrompt prompt;
 
-    /** @param in the input on which the user confirms that a host is back */
     OperationReport(Console console, Environment environment, PlainNames names) {
+        this(console, environment, names, _ -> Optional.empty());
+    }
+
+    /** @param ownDocument gives the JSON answer to print instead of the usual one, if there is one */
+    OperationReport(
+            Console console,
+            Environment environment,
+            PlainNames names,
+            Function<OperationState, Optional<Object>> ownDocument) {
+        this.ownDocument = ownDocument;
         this.console = console;
         this.environment = environment;
         this.names = names;
@@ -231,7 +231,11 @@ final class OperationReport implements OperationListener {
         OperationPhase phase = state.phase();
         double seconds = (System.nanoTime() - began) / NANOS_PER_SECOND;
         if (console.json()) {
-            console.printResult(() -> document(state, verdict, journal, seconds, obstacle), () -> {});
+            console.printResult(
+                    () -> ownDocument
+                            .apply(state)
+                            .orElseGet(() -> document(state, verdict, journal, seconds, obstacle)),
+                    () -> {});
         } else {
 
             // a resume may find that all slots have moved
@@ -255,7 +259,7 @@ final class OperationReport implements OperationListener {
             }
             for (OperationStep step : state.steps(StepStatus.FAILED)) {
                 console.println("[ERR] Step " + (step.number() + 1) + ": "
-                        + names.in(reason(state, step).text()));
+                        + names.in(OperationAdvice.reason(state, step).text()));
             }
             if (phase == OperationPhase.CANCELLED) {
                 console.println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
@@ -273,8 +277,8 @@ final class OperationReport implements OperationListener {
                                 "[WARNING] " + names.in(prefer.warning().text()) + "."));
                 obstacle.ifPresentOrElse(
                         why -> console.println("It cannot go on, because " + names.in(why.text()) + "."),
-                        () -> remedies(state).forEach(console::println));
-                console.println(nextSteps(
+                        () -> OperationAdvice.remedies(state).forEach(console::println));
+                console.println(OperationAdvice.nextSteps(
                         state,
                         obstacle.filter(why -> !(why.what() instanceof LockObstacle))
                                 .isPresent()));
@@ -307,75 +311,8 @@ final class OperationReport implements OperationListener {
         return verdict == state.verdict() ? Verdicts.mark(verdict) : "[WARNING] Done, but keys stay on wrong nodes:";
     }
 
-    private static String nextSteps(OperationState state, boolean isBlocked) {
-        if (!state.losses().isEmpty()) {
-            return "No more keys move. To end the operation, run clusterarium cluster resume HOST:PORT with --leave or --roll-back.";
-        }
-        if (isBlocked || state.isOutdated()) {
-            return "To end the operation, run clusterarium cluster resume HOST:PORT --leave. When cluster check finds no outage, make a new plan for the rest.";
-        }
-        if (state.operation().plan().kind() == PlanKind.UNDO && !state.hasChangedNothing()) {
-            return "To continue the rollback, run clusterarium cluster resume HOST:PORT; to end it as it stands, add --leave.";
-        }
-        if (!state.hasChangedNothing()
-                && state.operation().plan().moves().stream().anyMatch(move -> state.hasRestarted(move.source()))) {
-            return "To continue, run clusterarium cluster resume HOST:PORT.";
-        }
-        if (state.hasChangedNothing()) {
-            return "Nothing was changed.";
-        }
-        PlanKind kind = state.operation().plan().kind();
-        return "To continue, run clusterarium cluster resume HOST:PORT; "
-                + (kind == PlanKind.IMPORT || kind == PlanKind.RESTORE
-                        ? "to end it as it stands, add --leave."
-                        : "to undo, add --roll-back.");
-    }
-
     private List<String> texts(List<Reason> reasons) {
         return reasons.stream().map(reason -> names.in(reason.text())).toList();
-    }
-
-    /** Returns the advice for all failed steps, without duplicates. */
-    private static List<String> remedies(OperationState state) {
-        return state.steps(StepStatus.FAILED).stream()
-                .flatMap(step -> adviceAfterRestart(state, step).or(() -> advice(reason(state, step))).stream())
-                .distinct()
-                .toList();
-    }
-
-    /** The advice for a move that has failed on keys at its target, if one of its ends has restarted. */
-    private static Optional<String> adviceAfterRestart(OperationState state, OperationStep failed) {
-        return failed.move()
-                .filter(any -> Remedy.of(reason(state, failed)) == Remedy.REPLACE_OR_REMOVE)
-                .filter(move -> state.hasRestarted(move.source()) || state.hasRestarted(move.target()))
-                .map(move -> state.hasRestarted(move.target()) ? OLDER_AT_TARGET : OLDER_AT_SOURCE);
-    }
-
-    private static Reason reason(OperationState state, OperationStep failed) {
-        return state.reason(failed.number()).orElseThrow();
-    }
-
-    private static Optional<String> advice(Reason reason) {
-        return switch (reason.what()) {
-            case CopyObstacle.KEY_EXISTS ->
-                Optional.of(
-                        "cluster resume --replace overwrites such keys with those of the source. --keep-target keeps those of the cluster.");
-            case StepObstacle.NOT_RESET ->
-                reason.text().contains("containing keys")
-                        ? Optional.of(
-                                "This node owns no slots, so no client can read its keys. After a restart from a file they are old copies. Look at them with SCAN. If you do not need them, run FLUSHALL on this node only, and resume.")
-                        : advice(Remedy.of(reason));
-            case CopyObstacle.SOURCE_WITHHOLDS ->
-                reason.text().contains("READONLY")
-                        ? Optional.of(
-                                "The source is a replica now. End this import with --leave, and import from its master.")
-                        : advice(Remedy.of(reason));
-            case StepObstacle.KEYS_ONLY_THERE ->
-                Optional.of("If you do not need them: cluster add-node --replica --discard-keys.");
-            case Drift.RESTARTED_SINCE ->
-                Optional.of("Check its keys. Then roll back if something was changed, and make a new plan.");
-            default -> advice(Remedy.of(reason));
-        };
     }
 
     /** Shows each kind, because many doubts about keys must not hide a node that was not reset. */
@@ -390,31 +327,6 @@ final class OperationReport implements OperationListener {
         if (shown.size() < doubts.size()) {
             console.println("Not verified: " + (doubts.size() - shown.size()) + " more of these kinds.");
         }
-    }
-
-    private static Optional<String> advice(Remedy remedy) {
-        return switch (remedy) {
-            case REPLACE_OR_REMOVE ->
-                Optional.of(
-                        "Look at these keys. cluster resume --replace lets those of the owner win, even older ones that it has loaded at a restart."
-                                + " In half-moved slots, --keep-target lets those of the target win."
-                                + " Keys that only the target has are kept, even if clients have deleted them at the owner. A rollback keeps them too.");
-            case MORE_MEMORY ->
-                Optional.of("The target is full (maxmemory): give it more memory. Slots that are open are served.");
-            case WRITES ->
-                Optional.of("The server that says so refuses every write. Before you resume or roll back, mend its disk"
-                        + " (MISCONF) or bring its replicas back (NOREPLICAS): a server with a full disk may end when"
-                        + " its slots change. Slots that are open are served.");
-            case CREDENTIALS ->
-                Optional.of("Every node must accept the user and the password that were given, also when another"
-                        + " node logs in, and allow this user what is named above.");
-            case NODE ->
-                Optional.of(
-                        "If it is a master with replicas and without an AOF, let a replica take over first: a restart would delete their keys too."
-                                + " If none of them does, end this operation with --leave and run cluster failover. Get the node going again, if it is still down.");
-            case CLUSTER -> Optional.of("The cluster must serve all slots again first: see cluster check.");
-            case NONE -> Optional.empty();
-        };
     }
 
     /** Names keys that a repair could not bring to their owner, with one warning for each finding. */
@@ -454,7 +366,7 @@ final class OperationReport implements OperationListener {
             OperationState state, ResultVerdict verdict, Path journal, double seconds, Optional<Reason> obstacle) {
         List<Failure> failures = new ArrayList<>();
         for (OperationStep step : state.steps(StepStatus.FAILED)) {
-            Reason reason = reason(state, step);
+            Reason reason = OperationAdvice.reason(state, step);
             failures.add(new Failure(step.number(), reason.what(), names.in(reason.text()), Remedy.of(reason)));
         }
         return new Document(

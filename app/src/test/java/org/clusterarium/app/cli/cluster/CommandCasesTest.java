@@ -81,6 +81,14 @@ class CommandCasesTest {
         assertThat(timeoutOf(0)).isEqualTo("4000");
         assertThat(timeoutOf(1)).isEqualTo("4000");
 
+        // as with redis-cli, without --yes
+        assertThat(commands.execute("cluster", "set-timeout", seed, "4000", "--json"))
+                .as(commands.said())
+                .isZero();
+        JsonNode again = new ObjectMapper().readTree(commands.out());
+        assertThat(again.path("millis").asLong()).isEqualTo(4000);
+        assertThat(again.path("nodes").findValuesAsString("before")).containsExactly("4000", "4000");
+
         cluster.everywhere("ACL", "SETUSER", "tim", "reset", "on", ">pw", "~*", "+@all");
         cluster.send(1, "ACL", "SETUSER", "tim", "-config|set");
         commands.set("REDISCLI_AUTH", "pw");

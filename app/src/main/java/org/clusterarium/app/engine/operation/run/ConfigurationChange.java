@@ -29,6 +29,10 @@ import org.clusterarium.model.topology.NodeId;
 public final class ConfigurationChange {
     private ConfigurationChange() {}
 
+    private interface Planner {
+        Plan plan(SortedMap<NodeId, String> before);
+    }
+
     /**
      * Asks the nodes for their values, and plans.
      *
@@ -43,6 +47,38 @@ public final class ConfigurationChange {
             Predicate<NodeId> isIncluded,
             String option,
             String value) {
+        return plan(
+                watcher,
+                picture,
+                nodes,
+                isIncluded,
+                option,
+                before -> ConfigurationPlanner.plan(picture, option, value, before));
+    }
+
+    /** Plans a step for each of these nodes, so that one that has the value already saves it too. */
+    public static Plan planForEach(
+            ClusterGateway watcher,
+            ClusterPicture picture,
+            Collection<NodeObservation> nodes,
+            String option,
+            String value) {
+        return plan(
+                watcher,
+                picture,
+                nodes,
+                _ -> true,
+                option,
+                before -> ConfigurationPlanner.planForEach(picture, option, value, before));
+    }
+
+    private static Plan plan(
+            ClusterGateway watcher,
+            ClusterPicture picture,
+            Collection<NodeObservation> nodes,
+            Predicate<NodeId> isIncluded,
+            String option,
+            Planner planner) {
         ConfigurationPlanner.requireNoSecret(option);
         SortedMap<NodeId, String> before = new TreeMap<>();
         List<NodeId> unreached = picture.topology().nodes().stream()
@@ -72,7 +108,7 @@ public final class ConfigurationChange {
             throw new RefusedException(ConfigObstacle.NO_SUCH_OPTION, option);
         }
         unreached.addAll(withoutOption);
-        Plan plan = ConfigurationPlanner.plan(picture, option, value, before).withUnreached(unreached);
+        Plan plan = planner.plan(before).withUnreached(unreached);
         boolean harms = PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks().stream()
                 .anyMatch(risk -> risk instanceof Risk.Setting && risk.level() == Risk.Level.HIGH);
         return harms ? plan.withoutTrial() : plan;
