@@ -51,6 +51,12 @@ public final class CanvasStack extends Region {
         return sprites;
     }
 
+    /** Adds a node below all layers. The caller gives it its size. */
+    public void addBackdrop(Region backdrop) {
+        backdrop.setManaged(false);
+        getChildren().addFirst(backdrop);
+    }
+
     /** Width of every layer, in pixels. */
     public double canvasWidth() {
         return layers.getFirst().getWidth();

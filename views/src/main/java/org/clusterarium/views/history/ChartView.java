@@ -36,12 +36,13 @@ final class ChartView extends VBox {
     private final HistoryViewModel viewModel;
     private final HistoryWords words;
     private final HistoryView.Navigation navigation;
-    private final CanvasStack canvas = new CanvasStack(2);
+    private final CanvasStack canvas = new CanvasStack(1);
+    private final HistoryChart picture;
     private final FlowPane legend = new FlowPane();
     private Optional<Review> review = Optional.empty();
     private Optional<Chart> chart = Optional.empty();
     private Optional<SlotShades> shades = Optional.empty();
-    private Optional<ChartPainter> painter = Optional.empty();
+
     private Optional<Long> cursor = Optional.empty();
     private Optional<Double> pressedX = Optional.empty();
     private int slotRangeIndex;
@@ -51,6 +52,8 @@ final class ChartView extends VBox {
         this.viewModel = viewModel;
         this.words = words;
         this.navigation = navigation;
+        picture = new HistoryChart(canvas.palette(), words);
+        canvas.addBackdrop(picture);
         canvas.setId("history-chart");
         canvas.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         canvas.setAccessibleHelp(words.text("chart.keys"));
@@ -66,8 +69,8 @@ final class ChartView extends VBox {
                 MouseEvent.MOUSE_PRESSED,
                 event -> pressedX = Optional.of(event.getX()).filter(x -> event.isPrimaryButtonDown()));
         canvas.setOnMouseReleased(this::release);
-        canvas.setOnScroll(event -> painter.filter(known -> event.getDeltaY() != 0)
-                .ifPresent(known -> viewModel.zoom(Math.pow(1.005, -event.getDeltaY()), known.time(event.getX()))));
+        canvas.setOnScroll(event -> review.filter(known -> event.getDeltaY() != 0)
+                .ifPresent(known -> viewModel.zoom(Math.pow(1.005, -event.getDeltaY()), time(known, event.getX()))));
         canvas.setOnKeyPressed(this::onKey);
     }
 
@@ -88,36 +91,58 @@ final class ChartView extends VBox {
                 canvas.palette().revision().get());
         if (!now.equals(drawn)) {
             drawn = now;
-            GraphicsContext graphics = canvas.clearLayer(0);
-            painter = review.flatMap(known -> chart.map(shown -> new ChartPainter(canvas, words, known, shown)));
-            painter.ifPresent(known -> known.paint(graphics));
+            // the frame that shows the focus lies behind the chart
+            picture.setClip(new Rectangle(1, 1, canvas.canvasWidth() - 2, canvas.canvasHeight() - 2));
+            picture.setVisible(review.isPresent());
+            picture.resize(canvas.canvasWidth(), canvas.canvasHeight());
+            review.ifPresent(known -> chart.ifPresent(shown -> picture.show(known, shown)));
+            picture.layout();
             moveCursor(cursor);
         }
     }
 
+    private double x(Review known, long micros) {
+        return picture.x(known.period().fraction(micros));
+    }
+
+    /** The moment at a position, within the period. */
+    private long time(Review known, double x) {
+        return Math.min(known.period().toMicros() - 1, known.period().at(picture.partAt(x)));
+    }
+
+    /** The moment under the pointer or the keys, or the stretch that is being dragged over. It has its own layer, so that the chart is not drawn again. */
+    private void drawCursor(GraphicsContext graphics, double to) {
+        double from = pressedX.map(x -> picture.x(picture.partAt(x))).orElse(to);
+        double top = picture.dataArea().getY();
+        double height = picture.dataArea().getHeight();
+        graphics.setFill(canvas.palette().color(Token.ACCENT, 0.2));
+        graphics.fillRect(Math.min(from, to), top, Math.abs(to - from), height);
+        graphics.setFill(canvas.palette().color(Token.SCRUBBER));
+        graphics.fillRect(Math.round(to), top, 1, height);
+    }
+
     private void follow(MouseEvent event) {
-        painter.ifPresent(known -> slotRangeIndex = known.range(event.getY()));
-        moveCursor(painter.map(known -> known.time(event.getX())));
+        slotRangeIndex = picture.rangeAt(event.getY());
+        moveCursor(review.map(known -> time(known, event.getX())));
     }
 
     private void release(MouseEvent event) {
         Optional<Double> pressed = pressedX;
         pressedX = Optional.empty();
-        painter.ifPresent(known -> pressed.ifPresent(x -> {
-            long from = known.time(Math.min(x, event.getX()));
+        review.ifPresent(known -> pressed.ifPresent(x -> {
+            long from = time(known, Math.min(x, event.getX()));
             if (Math.abs(x - event.getX()) < NEAR) {
                 open(from, NEAR);
             } else {
-                viewModel.choose(new Period(from, known.time(Math.max(x, event.getX())) + 1));
+                viewModel.choose(new Period(from, time(known, Math.max(x, event.getX())) + 1));
             }
         }));
     }
 
     private void open(long micros, double nearPixels) {
-        painter.ifPresent(known -> review.stream()
-                .flatMap(read -> read.incidents().stream())
+        review.ifPresent(known -> known.incidents().stream()
                 .filter(incident -> incident.markMicros().stream()
-                        .anyMatch(mark -> Math.abs(known.x(mark) - known.x(micros)) <= nearPixels))
+                        .anyMatch(mark -> Math.abs(x(known, mark) - x(known, micros)) <= nearPixels))
                 .min(Comparator.comparingLong(incident -> Math.abs(incident.headlineMicros() - micros)))
                 .ifPresentOrElse(navigation::open, () -> navigation.open(micros)));
     }
@@ -151,9 +176,8 @@ final class ChartView extends VBox {
 
     private void moveCursor(Optional<Long> micros) {
         cursor = micros;
-        GraphicsContext graphics = canvas.clearLayer(1);
-        painter.ifPresent(known -> micros.ifPresent(
-                to -> known.cursor(graphics, pressedX.map(known::time).orElse(to), to)));
+        GraphicsContext graphics = canvas.clearLayer(0);
+        review.ifPresent(known -> micros.ifPresent(to -> drawCursor(graphics, x(known, to))));
         List<Label> entries = new ArrayList<>();
         review.filter(known -> shades.isPresent() || !known.chart().lines().isEmpty())
                 .ifPresent(known -> {

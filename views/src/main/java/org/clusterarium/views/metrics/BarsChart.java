@@ -5,6 +5,8 @@ import java.text.NumberFormat;
 import java.util.function.IntConsumer;
 import javafx.scene.Cursor;
 import org.clusterarium.model.forecast.Histogram;
+import org.clusterarium.views.chart.ChartPane;
+import org.clusterarium.views.chart.ChartTheme;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
 import org.jfree.chart.axis.NumberAxis;

@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import javafx.scene.input.MouseEvent;
+import org.clusterarium.views.chart.ChartPane;
+import org.clusterarium.views.chart.ChartTheme;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.Quantities;

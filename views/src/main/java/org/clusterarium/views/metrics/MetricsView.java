@@ -14,6 +14,7 @@ import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 import javafx.util.Subscription;
 import org.clusterarium.model.topology.BusMessageType;
+import org.clusterarium.views.chart.ChartTheme;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.metrics.ChartData.Point;
 import org.clusterarium.views.metrics.TimeChart.Line;

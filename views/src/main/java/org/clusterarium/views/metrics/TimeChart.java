@@ -4,6 +4,8 @@ import java.text.NumberFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.clusterarium.views.chart.ChartPane;
+import org.clusterarium.views.chart.ChartTheme;
 import org.clusterarium.views.metrics.ChartData.Point;
 import org.clusterarium.views.theme.Token;
 import org.jfree.chart.axis.DateAxis;

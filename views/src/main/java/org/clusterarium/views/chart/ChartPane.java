@@ -1,4 +1,4 @@
-package org.clusterarium.views.metrics;
+package org.clusterarium.views.chart;
 
 import java.awt.geom.Rectangle2D;
 import javafx.scene.layout.Region;
@@ -11,12 +11,12 @@ import org.jfree.chart.renderer.xy.XYItemRenderer;
 import org.jfree.data.xy.XYDataset;
 
 /** A chart that fills its place. */
-class ChartPane extends Region {
-    final JFreeChart chart = new JFreeChart(null, null, new XYPlot(), false);
+public class ChartPane extends Region {
+    public final JFreeChart chart = new JFreeChart(null, null, new XYPlot(), false);
     private final ChartCanvas canvas = new ChartCanvas(chart);
 
     /** Sets the chart's dataset, axes and renderer; call it once. */
-    final void plot(XYDataset figures, ValueAxis x, ValueAxis y, XYItemRenderer renderer) {
+    public final void plot(XYDataset figures, ValueAxis x, ValueAxis y, XYItemRenderer renderer) {
         XYPlot plot = chart.getXYPlot();
         plot.setDomainAxis(x);
         plot.setRangeAxis(y);
@@ -28,7 +28,7 @@ class ChartPane extends Region {
     }
 
     /** Applies the theme's colours and font. */
-    final void applyTheme(ChartTheme theme) {
+    public final void applyTheme(ChartTheme theme) {
         // FXGraphics2D forgets font and fill whenever it restores a clip, and then believes that they are still set
         canvas.getGraphicsContext2D().setFont(theme.canvasFont());
         canvas.getGraphicsContext2D().setFill(theme.canvasFill());
@@ -39,7 +39,7 @@ class ChartPane extends Region {
     }
 
     /** Where the figures were drawn last, in pixels. */
-    final Rectangle2D dataArea() {
+    public final Rectangle2D dataArea() {
         ChartRenderingInfo drawn = canvas.getRenderingInfo();
         return drawn == null ? new Rectangle2D.Double() : drawn.getPlotInfo().getDataArea();
     }

@@ -1,4 +1,4 @@
-package org.clusterarium.views.metrics;
+package org.clusterarium.views.chart;
 
 import java.awt.BasicStroke;
 import java.awt.Color;
@@ -18,18 +18,18 @@ import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleInsets;
 
 /** Applies the window's colours and font size to a chart. */
-final class ChartTheme {
+public final class ChartTheme {
     private static final double FONT_EM = 0.85;
     private static final float LINE_WIDTH = 1.8f;
     private static final float MARKER_WIDTH = 1.4f;
 
     private final Palette palette;
 
-    ChartTheme(Palette palette) {
+    public ChartTheme(Palette palette) {
         this.palette = palette;
     }
 
-    void applyTo(JFreeChart chart) {
+    public void applyTo(JFreeChart chart) {
         chart.setBackgroundPaint(colour(Token.SURFACE));
         // leave room for the uppermost figure, and for half of the last time
         chart.setPadding(new RectangleInsets(palette.em() / 2, 0, 0, 2 * palette.em()));
@@ -67,30 +67,30 @@ final class ChartTheme {
         return ticks;
     }
 
-    BasicStroke line() {
+    public BasicStroke line() {
         return new BasicStroke(LINE_WIDTH, BasicStroke.CAP_ROUND, BasicStroke.JOIN_ROUND);
     }
 
     /** A dashed stroke for the topmost line, so that lines behind it stay visible where they overlap. */
-    BasicStroke upperLine() {
+    public BasicStroke upperLine() {
         return new BasicStroke(LINE_WIDTH, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1, new float[] {7, 5}, 0);
     }
 
-    BasicStroke marker() {
+    public BasicStroke marker() {
         return new BasicStroke(MARKER_WIDTH);
     }
 
-    BasicStroke dashedMarker() {
+    public BasicStroke dashedMarker() {
         return new BasicStroke(MARKER_WIDTH, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 1, new float[] {4, 3}, 0);
     }
 
-    Color colour(Token token) {
+    public Color colour(Token token) {
         javafx.scene.paint.Color colour = palette.color(token);
         return new Color((float) colour.getRed(), (float) colour.getGreen(), (float) colour.getBlue(), (float)
                 colour.getOpacity());
     }
 
-    static Token token(BusMessageType type) {
+    public static Token token(BusMessageType type) {
         return switch (type) {
             case PING -> Token.MESSAGE_PING;
             case PONG -> Token.MESSAGE_PONG;
@@ -114,7 +114,7 @@ final class ChartTheme {
         return palette.color(Token.SURFACE);
     }
 
-    private Font font() {
+    public Font font() {
         return new Font(Font.SANS_SERIF, Font.PLAIN, (int) Math.round(palette.em() * FONT_EM));
     }
 }
