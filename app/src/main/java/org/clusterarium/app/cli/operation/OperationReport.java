@@ -231,11 +231,9 @@ final class OperationReport implements OperationListener {
         OperationPhase phase = state.phase();
         double seconds = (System.nanoTime() - began) / NANOS_PER_SECOND;
         if (console.json()) {
-            console.printResult(
-                    () -> ownDocument
-                            .apply(state)
-                            .orElseGet(() -> document(state, verdict, journal, seconds, obstacle)),
-                    () -> {});
+            Object answer =
+                    ownDocument.apply(state).orElseGet(() -> document(state, verdict, journal, seconds, obstacle));
+            console.printResult(() -> answer, () -> {});
         } else {
 
             // a resume may find that all slots have moved

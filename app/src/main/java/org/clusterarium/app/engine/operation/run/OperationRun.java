@@ -34,7 +34,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 
 /**
  * Runs one operation from its first step to its end, across pauses and failures. All plans are carried out through this class.
- * Its journal stays open and locked until it is closed. {@link #run()} and {@link #resume} block; all other methods may be called from any thread.
+ * Its journal stays open and locked until it is closed. {@link #run} and {@link #resume} block; all other methods may be called from any thread.
  */
 public final class OperationRun implements AutoCloseable {
     private final OperationContext context;
