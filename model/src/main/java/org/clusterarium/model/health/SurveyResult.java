@@ -12,6 +12,7 @@ import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
+import org.clusterarium.model.plan.MisplacedKeys;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -34,12 +35,14 @@ public record SurveyResult(
             return new SurveyResult(survey, hasCountedKeys, List.of(), Optional.empty());
         }
         FixRequest request = new FixRequest(survey.observation(), survey.holdings(), Set.of());
-        List<Finding> strays = hasCountedKeys ? FixPlanner.strayKeys(survey.observation(), survey.holdings()) : before;
+        List<Finding> strays =
+                hasCountedKeys ? MisplacedKeys.strayKeys(survey.observation(), survey.holdings()) : before;
         return new SurveyResult(
                 survey,
                 hasCountedKeys,
                 Stream.concat(
-                                FixPlanner.brokenMoves(survey.observation(), survey.holdings(), SlotSet.EMPTY).stream(),
+                                MisplacedKeys.brokenMoves(survey.observation(), survey.holdings(), SlotSet.EMPTY)
+                                        .stream(),
                                 strays.stream())
                         .toList(),
                 Optional.of(new Repair(FixPlanner.plan(request), survey)));
@@ -56,8 +59,9 @@ public record SurveyResult(
                 .flatMap(finding -> finding instanceof SlotFinding.StrayKeys stray
                         ? Stream.of(stray.slots().minus(broken).isEmpty() ? asStranded(stray) : stray)
                         : Stream.empty());
-        List<Finding> ofOpenSlots =
-                repair.isEmpty() ? List.of() : FixPlanner.brokenMoves(survey.observation(), survey.holdings(), stalled);
+        List<Finding> ofOpenSlots = repair.isEmpty()
+                ? List.of()
+                : MisplacedKeys.brokenMoves(survey.observation(), survey.holdings(), stalled);
         return new SurveyResult(
                 survey,
                 hasCountedKeys,

@@ -13,9 +13,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ReplicationCheck;
-import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
@@ -53,46 +51,6 @@ public final class FixPlanner {
     private FixPlanner(FixRequest request) {
         this.request = request;
         damage = new SlotDamage(request.observation(), request.holdings());
-    }
-
-    /** Returns the {@link #strayKeys}, and findings for the keys that some servers list in no slot. */
-    public static List<Finding> keysLeft(ClusterObservation observation, SlotHoldings holdings) {
-        List<Finding> left = new ArrayList<>(strayKeys(observation, holdings));
-        observation
-                .facts()
-                .forEach((node, facts) -> SlotFinding.KeysHidden.of(node, facts).ifPresent(left::add));
-        return left;
-    }
-
-    /** Returns findings for keys on masters that do not own their slot, as far as keys were counted. */
-    public static List<Finding> strayKeys(ClusterObservation observation, SlotHoldings holdings) {
-        SlotDamage damage = new SlotDamage(observation, holdings);
-        List<Finding> findings = new ArrayList<>();
-        for (NodeId node : damage.masters.keySet()) {
-            SlotSet slots = SlotSet.union(damage.strays(node).values().stream());
-            if (!slots.isEmpty()) {
-                findings.add(new SlotFinding.StrayKeys(node, slots, damage.keys(slots, node)));
-            }
-        }
-        return findings;
-    }
-
-    /**
-     * Returns findings for open slots whose source and target no longer agree, so that clients miss keys. Every survey counts the keys of open slots.
-     *
-     * @param stalled slots that no move is passing through. In a running move, answers of different moments can disagree without any harm
-     */
-    public static List<Finding> brokenMoves(ClusterObservation observation, SlotHoldings holdings, SlotSet stalled) {
-        SlotDamage damage = new SlotDamage(observation, holdings);
-        List<Finding> findings = new ArrayList<>();
-        for (NodeId node : damage.masters.keySet()) {
-            damage.unawaited(node, stalled)
-                    .forEach((target, slots) -> findings.add(new SlotFinding.MigrationTargetLost(node, target, slots)));
-            damage.stranded(node, stalled)
-                    .forEach((owner, slots) ->
-                            findings.add(new SlotFinding.KeysStranded(node, owner, slots, damage.keys(slots, node))));
-        }
-        return findings;
     }
 
     /** @throws RefusedException if these servers are outside a cluster */

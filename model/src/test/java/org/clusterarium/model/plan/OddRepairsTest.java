@@ -314,7 +314,7 @@ class OddRepairsTest {
         Map<Integer, Map<NodeId, Long>> held = new TreeMap<>();
         SOME.stream().forEach(slot -> held.put(slot, Map.of(id(0), 5L, id(1), 2L)));
         SlotHoldings holdings = new SlotHoldings(held);
-        assertThat(FixPlanner.strayKeys(observation, holdings))
+        assertThat(MisplacedKeys.strayKeys(observation, holdings))
                 .containsExactly(new SlotFinding.StrayKeys(id(1), SOME, 6));
         assertThat(FixPlanner.plan(new FixRequest(observation, holdings, Set.of()))
                         .plan()

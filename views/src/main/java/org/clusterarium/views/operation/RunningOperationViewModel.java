@@ -20,7 +20,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
-import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.MisplacedKeys;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
 
@@ -150,7 +150,7 @@ public final class RunningOperationViewModel {
                     .ifPresent(port -> port.survey(Set.of(Measure.KEYS))
                             .thenAccept(survey -> windowThread.execute(() -> {
                                 if (doneOperationId.equals(strayKeysOperationId)) {
-                                    strayKeys.set(FixPlanner.keysLeft(survey.observation(), survey.holdings()));
+                                    strayKeys.set(MisplacedKeys.keysLeft(survey.observation(), survey.holdings()));
                                     areKeysUncounted.set(
                                             survey.holdings().silent().isPresent());
                                 }

@@ -38,8 +38,8 @@ import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
-import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.LockObstacle;
+import org.clusterarium.model.plan.MisplacedKeys;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Reason;
@@ -330,7 +330,7 @@ final class OperationReport implements OperationListener {
     /** Names keys that a repair could not bring to their owner, with one warning for each finding. */
     private List<String> strayKeys(Session session) {
         ClusterSurvey now = session.refresh().survey(Set.of(Measure.KEYS));
-        List<Finding> left = FixPlanner.keysLeft(now.observation(), now.holdings());
+        List<Finding> left = MisplacedKeys.keysLeft(now.observation(), now.holdings());
         FindingWords words = FindingWords.ofAddresses(now.picture().topology(), Locale.ENGLISH);
         return left.stream()
                 .map(finding -> words.what(finding) + examples(finding, session) + "."

@@ -41,6 +41,7 @@ import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
+import org.clusterarium.model.plan.MisplacedKeys;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.preview.MoveRates;
@@ -621,10 +622,10 @@ class UnfitSuccessorTest {
             owner.send("SET", "foo", "value");
             ClusterSurvey copied = survey(session);
 
-            assertThat(FixPlanner.brokenMoves(moved.observation(), moved.holdings(), SlotSet.ALL))
+            assertThat(MisplacedKeys.brokenMoves(moved.observation(), moved.holdings(), SlotSet.ALL))
                     .singleElement()
                     .isInstanceOf(SlotFinding.KeysStranded.class);
-            assertThat(FixPlanner.brokenMoves(copied.observation(), copied.holdings(), SlotSet.ALL))
+            assertThat(MisplacedKeys.brokenMoves(copied.observation(), copied.holdings(), SlotSet.ALL))
                     .isEmpty();
         }
     }
