@@ -118,7 +118,7 @@ final class ChartView extends VBox {
         graphics.setFill(canvas.palette().color(Token.ACCENT, 0.2));
         graphics.fillRect(Math.min(from, to), top, Math.abs(to - from), height);
         graphics.setFill(canvas.palette().color(Token.SCRUBBER));
-        graphics.fillRect(Math.round(to), top, 1, height);
+        graphics.fillRect(Math.rint(to), top, 1, height);
     }
 
     private void follow(MouseEvent event) {
