@@ -37,12 +37,10 @@ class HistoryChartTest {
         moment.deployment().set(Optional.of(new SampleHistory()));
         viewModel.pulse(0);
         day = viewModel.review().get().orElseThrow();
-        StackPane root = FxStage.onFx(() -> {
-            Palette palette = new Palette();
-            chart = new HistoryChart(palette, new HistoryWords(Locale.SIMPLIFIED_CHINESE, ZoneOffset.UTC));
-            return new StackPane(chart, palette);
-        });
-        stage = FxStage.show(root, Theme.LIGHT, 640, 360);
+        Palette palette = FxStage.onFx(() -> new Palette());
+        chart = FxStage.onFx(
+                () -> new HistoryChart(palette, new HistoryWords(Locale.SIMPLIFIED_CHINESE, ZoneOffset.UTC)));
+        stage = FxStage.show(FxStage.onFx(() -> new StackPane(chart, palette)), Theme.LIGHT, 640, 360);
     }
 
     @AfterEach
