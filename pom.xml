@@ -68,6 +68,9 @@
     <test.excludedGroups>slow,nightly</test.excludedGroups>
     <!-- errors of Error Prone stop every build. Looking for warnings doubles the time of compiling, so only -Pnightly does -->
     <lint.args>-XepDisableAllWarnings</lint.args>
+    <lint.rules>${lint.args} -XepOpt:NullAway:AnnotatedPackages=org.clusterarium -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:DefaultCharset:ERROR -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:EffectivelyPrivate:OFF -Xep:MissingOverride:ERROR -Xep:ImmutableEnumChecker:OFF</lint.rules>
+    <!-- the tests that Error Prone skips; .ci/run narrows this to those of .ci/unchecked -->
+    <lint.exempt>.*/src/test/java/.*</lint.exempt>
     <test.jvm.args>-Xmx1g</test.jvm.args>
     <!-- most tests are over before the second compiler pays: without it those of model, node and simulator take 40 % less processor time. The larger sizes save full collections -->
     <test.compiler.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=200m</test.compiler.args>
@@ -397,7 +400,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/src/test/java/.* ${lint.args} -XepOpt:NullAway:AnnotatedPackages=org.clusterarium -Xep:NullAway:ERROR -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:DefaultCharset:ERROR -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:EffectivelyPrivate:OFF -Xep:MissingOverride:ERROR -Xep:ImmutableEnumChecker:OFF</arg>
+            <arg>-Xplugin:ErrorProne ${lint.rules} -Xep:NullAway:ERROR</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -412,6 +415,19 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:${lint.exempt} ${lint.rules} -Xep:NullAway:OFF</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -518,6 +534,14 @@
               <compilerArgs combine.self="override" />
               <annotationProcessorPaths combine.self="override" />
             </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.self="override" />
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
