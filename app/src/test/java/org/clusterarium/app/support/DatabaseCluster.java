@@ -75,7 +75,8 @@ public final class DatabaseCluster implements AutoCloseable {
                             words.contains("select")
                                     ? List.of(List.of("select", 2))
                                     : java.util.Arrays.asList(null, null);
-                        case "INFO" -> "role:master\r\nredis_mode:cluster\r\n" + keyspace();
+                        case "INFO" ->
+                            "role:master\r\nredis_mode:cluster\r\nused_memory:1000000\r\nmaxmemory:0\r\n" + keyspace();
                         default -> new RespServer.Failure("ERR unknown command");
                     };
                 }

@@ -162,7 +162,7 @@ public final class MigratingCluster implements AutoCloseable {
                             .mapToLong(task -> task.slots.size())
                             .sum()
                     : 0;
-            return "# Server\r\nredis_version:9.9.9\r\nredis_mode:cluster\r\nrole:master\r\n# Keyspace\r\ndb0:keys="
+            return "# Server\r\nredis_version:9.9.9\r\nredis_mode:cluster\r\nrole:master\r\nused_memory:1000000\r\nmaxmemory:0\r\n# Keyspace\r\ndb0:keys="
                     + (owned.get(index).size() * (long) KEYS_PER_SLOT + arriving) + ",expires=0,avg_ttl=0\r\n";
         }
 

@@ -247,7 +247,7 @@ public record Session(
     /** Outside a cluster, a master forgets a dead replica at once. Only Sentinels remember it. */
     private boolean isLostServer(String hostAndPort, ClusterTopology now) {
         return !now.has(Capability.BUS)
-                && troubles().stream()
+                && troublesNow.get().stream()
                         .anyMatch(trouble -> trouble.node().hostAndPort().equals(hostAndPort));
     }
 

@@ -568,7 +568,13 @@ class UnfitSuccessorTest {
                     .start(repair(session), OperationPace.FULL)
                     .toCompletableFuture()
                     .join();
-            Await.until("the outage is over", () -> !has(fleet, SlotFinding.KeysHidden.class));
+            Await.until(
+                    () -> "the outage is over: "
+                            + operations
+                                    .current()
+                                    .map(now -> now.state().phase() + " " + now.problem() + " "
+                                            + now.state().operation().plan().steps()),
+                    () -> !has(fleet, SlotFinding.KeysHidden.class));
             assertThat(operations.current().orElseThrow().state().isUnderWay()).isFalse();
             assertThat(cluster.server(2).ask("GET", "foo")).isEqualTo(isWrittenAgain ? "newer" : "value");
             assertThat(has(fleet, SlotFinding.CopiesHidden.class)).isEqualTo(isWrittenAgain);

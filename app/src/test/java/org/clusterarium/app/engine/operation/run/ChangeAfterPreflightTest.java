@@ -287,7 +287,6 @@ class ChangeAfterPreflightTest {
                             "remove-node",
                             servers.server(0).address().hostAndPort(),
                             dead,
-                            dead,
                             "--yes"))
                     .isOne();
 
