@@ -12,12 +12,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        system: [ubuntu-22.04, windows-2022, macos-15, macos-15-intel]
+        system: [ubuntu-24.04, windows-2022, macos-15, macos-15-intel]
     runs-on: ${{ matrix.system }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -35,7 +35,7 @@ jobs:
           wix extension add --global WixToolset.UI.wixext/5.0.2
           wix extension add --global WixToolset.Util.wixext/5.0.2
       - run: mvn -B -ntp -Pinstaller package
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages-${{ matrix.system }}
           path: |
@@ -54,8 +54,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - {type: deb, system: ubuntu-22.04, container: "debian:12"}
-          - {type: rpm, system: ubuntu-22.04, container: "fedora:latest"}
+          - {type: deb, system: ubuntu-24.04, container: "debian:12"}
+          - {type: rpm, system: ubuntu-24.04, container: "fedora:latest"}
           - {type: msi, system: windows-2022}
           - {type: dmg, system: macos-15}
           - {type: dmg, system: macos-15-intel}
@@ -66,8 +66,8 @@ jobs:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: packages-${{ matrix.system }}
           path: packages
@@ -99,24 +99,25 @@ jobs:
           hdiutil attach -nobrowse -mountpoint "$RUNNER_TEMP/dmg" packages/*.dmg
           ditto "$RUNNER_TEMP/dmg/Clusterarium.app" /Applications/Clusterarium.app
           codesign --verify --deep --strict /Applications/Clusterarium.app
-          PATH=$PATH:/Applications/Clusterarium.app/Contents/MacOS src-test/installed clusterarium
+          PATH=$PATH:/Applications/Clusterarium.app/Contents/Resources/bin src-test/installed clusterarium
   release:
     needs: [package, install]
     if: github.event_name == 'push'
-    runs-on: ubuntu-22.04
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
       id-token: write
       attestations: write
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
       - name: Where they were built, and from which commit
-        uses: actions/attest-build-provenance@v2
+        if: ${{ !github.event.repository.private }} # GitHub attests only for public repositories
+        uses: actions/attest-build-provenance@v4
         with:
           subject-path: "packages-*/*.*"
       - name: One list of checksums

@@ -12,13 +12,13 @@ concurrency:
   group: pages
 jobs:
   publish:
-    runs-on: ubuntu-22.04
+    runs-on: ubuntu-24.04
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -27,7 +27,7 @@ jobs:
         with:
           maven-version: 3.10.3
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: mvn -B -ntp -Prelease package -DskipTests -pl app -am "-Dpage.address=$ADDRESS"
         env:
           ADDRESS: ${{ steps.pages.outputs.base_url }}
@@ -37,8 +37,8 @@ jobs:
           app/target/dist/bin/clusterarium sim lessons --javascript --out site/lessons-javascript
           app/target/dist/bin/clusterarium sim page --out site/index.html
           app/target/dist/bin/clusterarium sim page --javascript --out site/javascript.html
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

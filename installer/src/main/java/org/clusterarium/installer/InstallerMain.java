@@ -123,6 +123,11 @@ public final class InstallerMain {
                 Files.copy(
                         sources.resolve("windows").resolve("clusterarium.cmd"),
                         Files.createDirectories(image.resolve("bin")).resolve("clusterarium.cmd"));
+            } else {
+                Path command = Files.createDirectories(image.resolve("Contents/Resources/bin"))
+                        .resolve("clusterarium");
+                Files.copy(sources.resolve("macos").resolve("clusterarium"), command);
+                Files.setPosixFilePermissions(command, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
             log.println("Training the AOT caches");
             AotTraining training =

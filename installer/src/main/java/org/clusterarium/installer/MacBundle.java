@@ -12,7 +12,7 @@ import java.util.List;
  */
 record MacBundle(Path image) {
     /**
-     * Sets the version that users see, signs the bundle again without a certificate, and packs it.
+     * Completes Info.plist, signs the bundle again without a certificate, and packs it.
      *
      * @throws IOException with the output of the tool that failed
      */
@@ -33,6 +33,14 @@ record MacBundle(Path image) {
         String info = image.resolve("Contents", "Info.plist").toString();
         return List.of(
                 List.of("plutil", "-replace", "CFBundleShortVersionString", "-string", release, info),
+                // macOS 15 lets a program reach the local network only after it has shown the user this reason
+                List.of(
+                        "plutil",
+                        "-replace",
+                        "NSLocalNetworkUsageDescription",
+                        "-string",
+                        "Clusterarium connects to the Redis and Valkey servers that you name.",
+                        info),
                 List.of("codesign", "--force", "--sign", "-", bundle),
                 List.of("codesign", "--verify", "--deep", "--strict", bundle),
                 List.of("ditto", "-c", "-k", "--sequesterRsrc", "--keepParent", bundle, zip.toString()));

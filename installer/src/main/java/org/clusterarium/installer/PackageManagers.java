@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What Scoop (Windows) and Homebrew (macOS, Linux) need to install the portable archives of a release: {@code clusterarium.json} and {@code clusterarium.rb}. It needs no
+ * What Scoop (Windows) and Homebrew (macOS) need to install the portable archives of a release: {@code clusterarium.json} and {@code clusterarium.rb}. It needs no
  * other class, so that a release can run this file as it is: {@code java PackageManagers.java SHA256SUMS PROJECT TAG OUTPUT}.
  *
  * @param project address of the repository, such as {@code https://example.org/owner/name}
@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
 record PackageManagers(String project, String tag, Map<String, Archive> archives) {
     private static final Pattern SUM =
             Pattern.compile("(?m)^([0-9a-f]{64})  (clusterarium-([\\d.]+)-(\\w+-\\w+)\\.zip)$");
-    private static final String LINUX = "linux-amd64";
     private static final String MAC_ARM = "macos-aarch64";
     private static final String MAC_INTEL = "macos-x86_64";
     private static final String WINDOWS = "windows-amd64";
@@ -53,7 +52,7 @@ record PackageManagers(String project, String tag, Map<String, Archive> archives
         while (sum.find()) {
             archives.put(sum.group(4), new Archive(sum.group(2), sum.group(3), sum.group(1)));
         }
-        for (String system : new String[] {LINUX, MAC_ARM, MAC_INTEL, WINDOWS}) {
+        for (String system : new String[] {MAC_ARM, MAC_INTEL, WINDOWS}) {
             if (!archives.containsKey(system)) {
                 throw new IllegalArgumentException("The checksums name no portable archive for " + system);
             }
@@ -91,52 +90,35 @@ record PackageManagers(String project, String tag, Map<String, Archive> archives
                 """.formatted(archive.version(), DESCRIPTION, project, address(archive), archive.sha256());
     }
 
-    /** The formula of a Homebrew tap. Homebrew enters the only folder of an archive, so the program's bundle gets its name back. */
+    /** The cask of a Homebrew tap. A formula would not put the bundle into Applications, and would rewrite its libraries. */
     String homebrew() {
         return """
-                class Clusterarium < Formula
+                cask "clusterarium" do
+                  version "%s"
+
+                %s%s
+                  name "Clusterarium"
                   desc "%s"
                   homepage "%s"
-                  version "%s"
-                  license "Apache-2.0"
 
-                  on_macos do
-                %s%s  end
-
-                  on_linux do
-                    depends_on arch: :x86_64
-                %s  end
-
-                  def install
-                    if OS.mac?
-                      (prefix/"Clusterarium.app").install "Contents"
-                      (bin/"clusterarium").write_env_script prefix/"Clusterarium.app/Contents/MacOS/Clusterarium", {}
-                    else
-                      libexec.install Dir["*"]
-                      bin.install_symlink libexec/"bin/clusterarium"
-                    end
-                  end
-
-                  test do
-                    assert_match "clusterarium", shell_output("#{bin}/clusterarium --version")
-                  end
+                  app "Clusterarium.app"
+                  binary "#{appdir}/Clusterarium.app/Contents/Resources/bin/clusterarium"
                 end
                 """.formatted(
-                        DESCRIPTION,
-                        project,
-                        archiveFor(LINUX).version(),
+                        archiveFor(MAC_ARM).version(),
                         download("arm", MAC_ARM),
                         download("intel", MAC_INTEL),
-                        download("intel", LINUX));
+                        DESCRIPTION,
+                        project);
     }
 
     private String download(String processor, String system) {
         Archive archive = archiveFor(system);
         return """
-                    on_%s do
-                      url "%s"
-                      sha256 "%s"
-                    end
-                """.formatted(processor, address(archive), archive.sha256());
+                  on_%s do
+                    sha256 "%s"
+                    url "%s"
+                  end
+                """.formatted(processor, archive.sha256(), address(archive));
     }
 }

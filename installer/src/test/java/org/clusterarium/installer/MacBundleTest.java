@@ -14,6 +14,7 @@ class MacBundleTest {
         assertThat(commands)
                 .satisfiesExactly(
                         change -> assertThat(change).contains("CFBundleShortVersionString", "0.1.0"),
+                        change -> assertThat(change).contains("NSLocalNetworkUsageDescription"),
                         sign -> assertThat(sign).startsWith("codesign").endsWith("--sign", "-", "Clusterarium.app"),
                         check -> assertThat(check).startsWith("codesign", "--verify", "--deep", "--strict"),
                         pack -> assertThat(pack)

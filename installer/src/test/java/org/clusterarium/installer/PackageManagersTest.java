@@ -26,33 +26,21 @@ class PackageManagersTest {
     }
 
     @Test
-    void homebrewGetsTheArchivesForBothKindsOfMacAndLinux() {
+    void homebrewGetsACaskForBothKindsOfMac() {
         assertThat(PackageManagers.of(SUMS, PROJECT, "v0.1.0").homebrew())
+                .startsWith("cask \"clusterarium\" do")
                 .contains("""
-                          on_macos do
-                            on_arm do
-                              url "%1$s-macos-aarch64.zip"
-                              sha256 "%2$s"
-                            end
-                            on_intel do
-                              url "%1$s-macos-x86_64.zip"
-                              sha256 "%3$s"
-                            end
+                          on_arm do
+                            sha256 "%2$s"
+                            url "%1$s-macos-aarch64.zip"
                           end
-
-                          on_linux do
-                            depends_on arch: :x86_64
-                            on_intel do
-                              url "%1$s-linux-amd64.zip"
-                              sha256 "%4$s"
-                            end
+                          on_intel do
+                            sha256 "%3$s"
+                            url "%1$s-macos-x86_64.zip"
                           end
                         """.formatted(
-                                PROJECT + "/releases/download/v0.1.0/clusterarium-0.1.0",
-                                "d".repeat(64),
-                                "e".repeat(64),
-                                "a".repeat(64)))
-                .contains("version \"0.1.0\"");
+                        PROJECT + "/releases/download/v0.1.0/clusterarium-0.1.0", "d".repeat(64), "e".repeat(64)))
+                .contains("version \"0.1.0\"", "app \"Clusterarium.app\"");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.clusterarium.app.window;
 
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -38,11 +39,15 @@ import org.clusterarium.views.shell.WindowView;
 import org.clusterarium.views.shell.WindowViewModel;
 import org.clusterarium.views.words.Messages;
 import org.slf4j.LoggerFactory;
+import sun.misc.Signal;
 
 /** Owns the JavaFX stage of the window, and gives other threads access to it. */
 final class WindowHost {
     /** A busy machine may need long for the first window. */
     private static final long TIMEOUT_SECONDS = 60;
+
+    /** Shells add the number of the signal to this. */
+    private static final int EXIT_BY_SIGNAL = 128;
 
     private static final String TITLE = "Clusterarium";
 
@@ -55,7 +60,12 @@ final class WindowHost {
     private final WindowView view;
     private final CountDownLatch closed = new CountDownLatch(1);
 
+    private final CompletableFuture<Consumer<Path>> opener = new CompletableFuture<>();
+
     private WindowHost(WindowSettings settings) {
+        if (System.getProperty("os.name").startsWith("Mac")) {
+            DesktopEvents.install(opener);
+        }
         settings.theme().install();
         nameForTheDesktop();
         view = new WindowView(new WindowViewModel(settings, Platform::runLater));
@@ -114,6 +124,7 @@ final class WindowHost {
         try {
             Platform.startup(() -> complete(opened, () -> {
                 Platform.setImplicitExit(false);
+                exitBetweenFrames();
                 WindowHost host = new WindowHost(settings.get());
                 first.accept(host.window());
                 host.onFirstPaint(painted);
@@ -189,6 +200,11 @@ final class WindowHost {
         painted.completeOnTimeout(false, 2, TimeUnit.SECONDS).join();
     }
 
+    /** Sets what opens the files that the desktop sends to the running program. */
+    void openFilesWith(Consumer<Path> open) {
+        opener.complete(open);
+    }
+
     /** The dialogs of the operating system over this window, in its present language. */
     FileDialogs fileDialogs() {
         return new SystemFileDialogs(stage, this::texts);
@@ -245,6 +261,21 @@ final class WindowHost {
     /** Returns when the user has closed the window. */
     void awaitClosed() throws InterruptedException {
         closed.await();
+    }
+
+    /**
+     * Lets SIGTERM and Ctrl-C end the process from the window's thread. The toolkit's shutdown hook stops the renderer, which would reject a frame that this thread
+     * began meanwhile.
+     */
+    private static void exitBetweenFrames() {
+        for (String name : List.of("TERM", "INT")) {
+            Signal.handle(new Signal(name), signal -> {
+                Runnable exit = () -> System.exit(EXIT_BY_SIGNAL + signal.getNumber());
+                Platform.runLater(exit);
+                // a window that hangs must not keep the process alive
+                CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(exit);
+            });
+        }
     }
 
     /** Closes the window and ends the toolkit. */

@@ -103,6 +103,7 @@ final class WindowJob {
             window.onWindowThread(() -> judgeAll(window, fleet));
             window.onWindowThread(() -> window.program().set(Optional.of(program)));
             window.onWindowThread(() -> window.connections().set(Optional.of(connections)));
+            host.openFilesWith(path -> openers.open(path, window, lifecycle::start));
             switch (opening.join()) {
                 case Opening.Choice all -> {}
                 case Opening.All all -> connections.reconnect(host::awaitPaint);
