@@ -104,20 +104,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <!-- as in jvm.options: only Glass reports the files that macOS opens -->
-          <compilerArgs combine.children="append">
-            <arg>--add-exports=javafx.graphics/com.sun.glass.ui=org.clusterarium.app</arg>
-          </compilerArgs>
+          <compilerArgument>--add-exports=javafx.graphics/com.sun.glass.ui=org.clusterarium.app</compilerArgument>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>--add-exports=javafx.graphics/com.sun.glass.ui=org.clusterarium.app</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <!-- the jar of an older version would be a second module of the same name, and the program would not start -->
       <plugin>
