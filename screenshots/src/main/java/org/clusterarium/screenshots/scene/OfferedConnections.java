@@ -75,7 +75,8 @@ final class OfferedConnections implements Connections {
                 answers,
                 routes,
                 List.of(new Permission("cluster|links", Permission.Purpose.WATCH)),
-                false));
+                false,
+                List.of()));
     }
 
     @Override
