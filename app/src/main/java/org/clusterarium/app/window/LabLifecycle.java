@@ -154,7 +154,8 @@ final class LabLifecycle implements AutoCloseable {
     }
 
     private Messages texts() {
-        return Messages.of(LabLifecycle.class, "Launch", window.language().get());
+        return Messages.of(
+                LabLifecycle.class, "Launch", window.appearance().language().get());
     }
 
     private void show(Page page) {

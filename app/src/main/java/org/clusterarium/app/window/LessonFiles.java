@@ -98,7 +98,7 @@ final class LessonFiles extends WindowFiles {
             });
             return true;
         } catch (ExperimentProblem wrong) {
-            String what = new ExperimentWords(window.language().get()).problem(wrong);
+            String what = new ExperimentWords(window.appearance().language().get()).problem(wrong);
             if (isFirst) {
                 tell(what);
             } else {
@@ -129,7 +129,9 @@ final class LessonFiles extends WindowFiles {
         window.onWindowThread(() -> page.complete(window.lesson()
                 .handout(
                         Messages.of(
-                                LessonView.class, "Lesson", window.language().get()),
+                                LessonView.class,
+                                "Lesson",
+                                window.appearance().language().get()),
                         shown)));
         AtomicFile.publish(file, page.join().orElseThrow().getBytes(StandardCharsets.UTF_8));
     }

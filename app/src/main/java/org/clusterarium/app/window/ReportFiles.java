@@ -66,7 +66,7 @@ final class ReportFiles extends WindowFiles {
 
     private void save(FileKind kind, Report.Subject about, Report report, List<String> names) {
         window.dismissNotice();
-        Locale language = window.language().get();
+        Locale language = window.appearance().language().get();
         Optional<Boolean> replaces = names.isEmpty() ? Optional.of(false) : question.replaces(names);
         replaces.ifPresent(replace -> {
             String name = replace ? "report" : fileName(about.name());

@@ -36,7 +36,8 @@ final class RunningLabs implements AutoCloseable {
 
     /** Texts in the present language of the window. */
     Messages texts() {
-        return Messages.of(RunningLabs.class, "Launch", window.language().get());
+        return Messages.of(
+                RunningLabs.class, "Launch", window.appearance().language().get());
     }
 
     /**

@@ -43,7 +43,7 @@ final class ServerLogFiles extends WindowFiles {
         }
         tell(Notice.Severity.INFO, text(FileKind.LOG, "reading"));
         Path first = files.getFirst().toAbsolutePath().normalize();
-        LogGapWords words = new LogGapWords(window.language().get(), ZoneId.systemDefault());
+        LogGapWords words = new LogGapWords(window.appearance().language().get(), ZoneId.systemDefault());
         load(FileKind.LOG, first, any -> {
             LogFiles read = LogFiles.read(files, ZoneId.systemDefault());
             List<String> complaints = read.complaints().stream().map(words::of).toList();

@@ -110,7 +110,10 @@ abstract class WindowFiles {
 
     /** A message for this kind of file, in the window's current language. */
     final String text(FileKind kind, String key, Object... details) {
-        return Messages.of(WindowFiles.class, "Launch", window.language().get())
+        return Messages.of(
+                        WindowFiles.class,
+                        "Launch",
+                        window.appearance().language().get())
                 .get(kind.name().toLowerCase(Locale.ROOT) + "." + key, details);
     }
 }

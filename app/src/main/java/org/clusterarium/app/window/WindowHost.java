@@ -80,12 +80,16 @@ final class WindowHost {
         stage.setScene(new Scene(view, fitting.width(), fitting.height()));
         stage.setMaximized(settings.isMaximized());
         // count full screen as maximized, so that its size is not remembered as the size of the window
-        Runnable saveMaximized = () -> view.viewModel().maximized().set(stage.isMaximized() || stage.isFullScreen());
+        Runnable saveMaximized =
+                () -> view.viewModel().appearance().maximized().set(stage.isMaximized() || stage.isFullScreen());
         stage.maximizedProperty().subscribe(any -> saveMaximized.run());
         stage.fullScreenProperty().subscribe(saveMaximized);
         // Esc clears the selection and closes dialogs, so it must not end the full screen too
         stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
-        view.viewModel().presenting().subscribe((before, isPresenting) -> stage.setFullScreen(isPresenting));
+        view.viewModel()
+                .appearance()
+                .presenting()
+                .subscribe((before, isPresenting) -> stage.setFullScreen(isPresenting));
         stage.setOnHidden(hidden -> {
             view.dispose();
             closed.countDown();
@@ -216,7 +220,8 @@ final class WindowHost {
     }
 
     private Messages texts() {
-        return Messages.of(WindowHost.class, "Launch", window().language().get());
+        return Messages.of(
+                WindowHost.class, "Launch", window().appearance().language().get());
     }
 
     WindowViewModel window() {
@@ -246,8 +251,10 @@ final class WindowHost {
 
     /** Draws a recording as slides, in the theme and language of the window. */
     LongFunction<Image> slides(Deployment recording) {
-        Slide slide = onWindowThread(() ->
-                new Slide(recording, window().theme().get(), window().language().get()));
+        Slide slide = onWindowThread(() -> new Slide(
+                recording,
+                window().appearance().theme().get(),
+                window().appearance().language().get()));
         return micros -> onWindowThread(() -> slide.at(micros));
     }
 

@@ -117,7 +117,9 @@ final class WindowJob {
             keeper.close();
             Optional<String> last = window.moment().deployment().get().map(Deployment::name);
             save(before -> new Settings(
-                    WindowSettingsJson.write(window.settings()), last.or(before::lastDeployment), connections.saved()));
+                    WindowSettingsJson.write(window.appearance().settings()),
+                    last.or(before::lastDeployment),
+                    connections.saved()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -226,7 +228,8 @@ final class WindowJob {
     }
 
     private static Messages texts(WindowViewModel window) {
-        return Messages.of(WindowJob.class, "Launch", window.language().get());
+        return Messages.of(
+                WindowJob.class, "Launch", window.appearance().language().get());
     }
 
     private void save(UnaryOperator<Settings> change) {
@@ -320,7 +323,7 @@ final class WindowJob {
         SettingsKeeper(WindowViewModel window, Consumer<UnaryOperator<Settings>> save) {
             this.window = window;
             this.save = save;
-            window.onWindowThread(() -> window.onSettingsChanged().set(this::changed));
+            window.onWindowThread(() -> window.appearance().onSettingsChanged().set(this::changed));
         }
 
         private synchronized void changed() {
@@ -333,7 +336,7 @@ final class WindowJob {
 
         private synchronized void write() {
             isSaveScheduled = false;
-            JsonNode now = WindowSettingsJson.write(window.settings());
+            JsonNode now = WindowSettingsJson.write(window.appearance().settings());
             if (!writing.isShutdown()) {
                 writing.execute(
                         () -> save.accept(before -> new Settings(now, before.lastDeployment(), before.connections())));

@@ -45,7 +45,7 @@ final class WindowNotifications implements Notifications, AutoCloseable {
             warn(String.valueOf(e.getMessage()));
         }
         window.onWindowThread(() -> {
-            window.language().subscribe(chosen -> language = chosen);
+            window.appearance().language().subscribe(chosen -> language = chosen);
             window.fleet().notifications().set(Optional.of(this));
         });
     }

@@ -132,7 +132,7 @@ class ServerLogFilesTest {
 
     @Test
     void aFileThatIsLeftOutIsNamedInTheLanguageOfTheWindow(@TempDir Path folder) throws Exception {
-        window.language().set(Locale.SIMPLIFIED_CHINESE);
+        window.appearance().language().set(Locale.SIMPLIFIED_CHINESE);
 
         Notice notice = drop(LOGS.resolve("redis-8.0"), Files.writeString(folder.resolve("shopping.txt"), "milk\n"));
 

@@ -96,8 +96,8 @@ class WindowJobTest {
                 .isTrue();
         // the first theme is that of the system
         Theme chosen = onWindowThread(() -> {
-            view.viewModel().switchTheme();
-            return view.viewModel().settings().theme();
+            view.viewModel().appearance().switchTheme();
+            return view.viewModel().appearance().settings().theme();
         });
         Await.until(
                 "the theme is remembered before the window closes",

@@ -32,7 +32,7 @@ public final class LearningScenes {
     /** Shows the question of a lesson as a class sees it. */
     public static final Scene PRESENTATION = Scenes.lab(Moment.HEALTHY, (window, lab) -> {
         openLesson(window, lab);
-        window.togglePresentation();
+        window.appearance().togglePresentation();
     });
 
     private LearningScenes() {}
@@ -42,7 +42,8 @@ public final class LearningScenes {
         window.labs().set(Optional.of(new GivenLab(window, shown)));
         window.moment().deployment().set(Optional.empty());
         window.lesson()
-                .open(LessonCatalog.lesson("a-host-dies", window.language().get()));
+                .open(LessonCatalog.lesson(
+                        "a-host-dies", window.appearance().language().get()));
         window.lesson().turnPage(1);
         window.lesson().current().choices().forEach(choice -> window.lesson().vote(choice, choice.isRight() ? 9 : 4));
     }

@@ -84,7 +84,7 @@ class CrowdBenchmark {
                 change(() -> view.run("show." + page));
                 frames(view, page);
                 for (Theme theme : Theme.values()) {
-                    change(() -> view.viewModel().theme().set(theme));
+                    change(() -> view.viewModel().appearance().theme().set(theme));
                     frames(view, 20);
                     WritableImage image = LabWindow.onFx(() -> view.getScene().snapshot(null));
                     Pictures.write(image, "crowd-" + page + "-" + theme);

@@ -85,7 +85,7 @@ class AccessibilityTest {
             window.onFx(() -> {
                 labs.install();
                 window.window().fleet().fleet().set(fleet);
-                window.window().zoomPercent().set(Integer.getInteger("zoom", 150));
+                window.window().appearance().zoomPercent().set(Integer.getInteger("zoom", 150));
             });
             examine("start");
             window.operate("127.0.1.1:" + cluster.node(0).port(), 6);

@@ -85,8 +85,8 @@ class ConnectWindowTest {
             window.click("log-polls");
             window.picture("connect-stale-dark");
             window.onFx(() -> {
-                window.window().theme().set(Theme.LIGHT);
-                window.window().language().set(Locale.SIMPLIFIED_CHINESE);
+                window.window().appearance().theme().set(Theme.LIGHT);
+                window.window().appearance().language().set(Locale.SIMPLIFIED_CHINESE);
             });
             window.press("show.connection");
             window.press("connect");

@@ -64,11 +64,11 @@ class CreateWindowTest {
             window.click("wizard-next");
             window.awaitText("staged-plan", "Create a cluster");
             window.onFx(() -> {
-                window.window().theme().set(Theme.LIGHT);
-                window.window().language().set(Locale.SIMPLIFIED_CHINESE);
+                window.window().appearance().theme().set(Theme.LIGHT);
+                window.window().appearance().language().set(Locale.SIMPLIFIED_CHINESE);
             });
             window.picture("create-staged-light-zh");
-            window.onFx(() -> window.window().language().set(Locale.ENGLISH));
+            window.onFx(() -> window.window().appearance().language().set(Locale.ENGLISH));
             window.click("operation-operate");
             Node plan = window.node("staged-plan");
             Await.until(

@@ -148,8 +148,8 @@ class FarWindowTest {
         for (Locale language : List.of(Locale.SIMPLIFIED_CHINESE, Locale.ENGLISH)) {
             for (Theme theme : List.of(Theme.DARK, Theme.LIGHT)) {
                 window.onFx(() -> {
-                    window.window().language().set(language);
-                    window.window().theme().set(theme);
+                    window.window().appearance().language().set(language);
+                    window.window().appearance().theme().set(theme);
                 });
                 window.settle();
                 window.picture("far-paused-" + language.getLanguage() + "-"

@@ -283,7 +283,8 @@ class LabWindowTest {
         assertThat(LabWindow.onFx(() -> lab.window().moment().playing().get())).isTrue();
 
         switchLanguage();
-        assertThat(LabWindow.onFx(() -> lab.window().language().get())).isEqualTo(Locale.SIMPLIFIED_CHINESE);
+        assertThat(LabWindow.onFx(() -> lab.window().appearance().language().get()))
+                .isEqualTo(Locale.SIMPLIFIED_CHINESE);
         Await.until(
                 "Chinese on the button of the search",
                 10,

@@ -47,7 +47,7 @@ class PresenterRemoteTest {
             LessonViewModel lesson = window.window().lesson();
             window.onFx(() -> {
                 labs.install();
-                window.window().language().set(language);
+                window.window().appearance().language().set(language);
                 lesson.open(given);
             });
             Await.until("the lab is there", 60, () -> window.get(lesson::isReady));

@@ -142,7 +142,7 @@ class ProductionWindowTest {
         press("key-decline");
 
         press("page-column-close");
-        window.onFx(() -> window.window().language().set(Locale.SIMPLIFIED_CHINESE));
+        window.onFx(() -> window.window().appearance().language().set(Locale.SIMPLIFIED_CHINESE));
         window.press("show.keysearch");
         MenuButton edits = (MenuButton) window.node("key-edits");
         window.onFx(() -> {
@@ -167,7 +167,7 @@ class ProductionWindowTest {
                 .substring("config_file:".length()));
         String before = Files.readString(file);
         operate();
-        window.onFx(() -> window.window().theme().set(Theme.LIGHT));
+        window.onFx(() -> window.window().appearance().theme().set(Theme.LIGHT));
         window.press("show.configuration");
         plan("maxmemory", "1", true);
         window.node("staged-accept-EVICT");

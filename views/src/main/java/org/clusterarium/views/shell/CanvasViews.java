@@ -40,7 +40,7 @@ final class CanvasViews {
         moment = window.moment();
         operations = window.operations();
         TopologyViewModel model = new TopologyViewModel(window.moment(), window.selection());
-        model.reduceMotion().bind(window.reduceMotion());
+        model.reduceMotion().bind(window.appearance().reduceMotion());
         model.setMoves(this::moves);
         model.setWaiting(this::waiting);
         // a plan that is out of date would draw moves that cannot happen

@@ -65,7 +65,7 @@ final class DeploymentView extends StackPane {
     DeploymentView(WindowViewModel window, LabControl lab, WizardDialogs wizards, Runnable operate, VBox lessonColumn) {
         this.window = window;
         navigation = window.navigation();
-        Locale language = window.language().get();
+        Locale language = window.appearance().language().get();
         texts = Messages.of(WindowView.class, "Shell", language);
         FuturesViewModel futures = new FuturesViewModel(
                 window.moment(),
@@ -92,13 +92,15 @@ final class DeploymentView extends StackPane {
         // the timeline is the way back from the past or a pause, and lessons refer to it
         mapReplacesTimeline = picture.showsSlotMap()
                 .and(Bindings.createBooleanBinding(
-                        () -> getHeight() < LOW_BELOW_EM * window.em(), heightProperty(), window.zoomPercent()))
+                        () -> getHeight() < LOW_BELOW_EM * window.appearance().em(),
+                        heightProperty(),
+                        window.appearance().zoomPercent()))
                 .and(window.moment().live())
                 .and(window.moment().playing())
                 .and(window.lesson().isBeside().not());
         subscriptions.add(mapReplacesTimeline.subscribe((before, after) -> arrange()));
         subscriptions.add(navigation.follow(this::arrange));
-        subscriptions.add(window.presenting().subscribe(this::arrange));
+        subscriptions.add(window.appearance().presenting().subscribe(this::arrange));
         subscriptions.add(window.health()
                 .verdict()
                 .map(now -> now.map(known -> known.health().state()))
@@ -167,7 +169,7 @@ final class DeploymentView extends StackPane {
 
     /** Whether the Live tab is shown. Presentation mode always shows it, regardless of the selected tab. */
     private boolean isLive() {
-        return window.presenting().get() || navigation.tab().get() == Place.LIVE;
+        return window.appearance().presenting().get() || navigation.tab().get() == Place.LIVE;
     }
 
     private SectionsView tab() {
@@ -179,7 +181,8 @@ final class DeploymentView extends StackPane {
     }
 
     private void arrange() {
-        boolean hasHeadlineAndTimeline = isLive() && !window.presenting().get();
+        boolean hasHeadlineAndTimeline =
+                isLive() && !window.appearance().presenting().get();
         Parts.show(headline, hasHeadlineAndTimeline);
         boolean hasDrawer =
                 navigation.console().get() && !navigation.pages(Place.DRAWER).isEmpty();

@@ -174,8 +174,10 @@ final class HealthBannerView extends HBox {
 
     private boolean fits(double sizeEm) {
         Text measured = new Text(answer.getText());
-        measured.setFont(Typeface.of(FontWeight.BOLD, sizeEm * window.em()));
-        return measured.getLayoutBounds().getWidth() <= line.getWidth() - state.getWidth() - window.em();
+        measured.setFont(
+                Typeface.of(FontWeight.BOLD, sizeEm * window.appearance().em()));
+        return measured.getLayoutBounds().getWidth()
+                <= line.getWidth() - state.getWidth() - window.appearance().em();
     }
 
     /** Fills the menu that announces or ends maintenance work. End times count from the moment at which the menu is opened. */

@@ -47,8 +47,8 @@ final class LivePages {
         story.setPrefHeight(0);
         VBox.setVgrow(story, Priority.ALWAYS);
         ScrollPane page = DeploymentPages.scrolling(Parts.column("state-column", faults, story));
-        Runnable share =
-                () -> panel.setCrowded(model.isStoryOpen() && page.getHeight() < MIN_HEIGHT_FOR_BOTH * window.em());
+        Runnable share = () -> panel.setCrowded(model.isStoryOpen()
+                && page.getHeight() < MIN_HEIGHT_FOR_BOTH * window.appearance().em());
         Subscription updates = Subscription.combine(
                 model.report().subscribe(story::show),
                 window.moment()
@@ -70,8 +70,10 @@ final class LivePages {
         SimulatingViewModel.WhatIf model = context.window().simulating().whatIf(context.language());
         WhatIfView view = new WhatIfView(model.losses(), model.durations(), context.texts(WhatIfView.class, "WhatIf"));
         // scroll to the forecast when presentation mode changes: its larger font pushes the forecast out of sight
-        Subscription presented =
-                context.window().presenting().subscribe(any -> context.window().onWindowThread(view::revealForecast));
+        Subscription presented = context.window()
+                .appearance()
+                .presenting()
+                .subscribe(any -> context.window().onWindowThread(view::revealForecast));
         ScrollPane page = SteadyScroll.of(DeploymentPages.scrolling(view));
         ObjectProperty<Set<String>> marked = context.window().selection().whatIfHosts();
         Subscription marks = Changes.follow(

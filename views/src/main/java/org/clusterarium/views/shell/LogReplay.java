@@ -49,7 +49,7 @@ public final class LogReplay {
      * @param readErrors error messages about files that could not be read
      */
     public void show(List<String> readErrors) {
-        Locale language = window.language().get();
+        Locale language = window.appearance().language().get();
         Messages texts = Messages.of(WindowView.class, "Shell", language);
         Optional<Long> start = report.incidents().stream().findFirst().map(this::replayStart);
         window.watch(recording);
@@ -112,8 +112,11 @@ public final class LogReplay {
         if (topology.has(Capability.BUS)) {
             return Optional.<Deployment>of(recording).filter(any -> topology.has(Capability.SLOTS));
         }
-        String name =
-                Messages.of(WindowView.class, "Shell", window.language().get()).get("logs.before", recording.name());
+        String name = Messages.of(
+                        WindowView.class,
+                        "Shell",
+                        window.appearance().language().get())
+                .get("logs.before", recording.name());
         return LoggedSentinels.before(
                         timeline,
                         startMicros,
@@ -150,7 +153,7 @@ public final class LogReplay {
         window.moment().seek(startMicros - 1);
         window.navigation().show("whatif");
         SimulatingViewModel.WhatIf whatIf =
-                window.simulating().whatIf(window.language().get());
+                window.simulating().whatIf(window.appearance().language().get());
         whatIf.losses().clear();
         failedNodes(startMicros).forEach(whatIf.losses()::toggleNode);
         Optional<Integer> estimate = estimatedTimeoutMillis(startMicros);
@@ -158,7 +161,10 @@ public final class LogReplay {
         whatIf.durations().compare();
         window.showNotice(new Notice(
                 Notice.Severity.INFO,
-                Messages.of(WindowView.class, "Shell", window.language().get())
+                Messages.of(
+                                WindowView.class,
+                                "Shell",
+                                window.appearance().language().get())
                         .get(
                                 estimate.isPresent() ? "logs.estimated" : "logs.assumed",
                                 whatIf.durations().timeoutMillis().get())));

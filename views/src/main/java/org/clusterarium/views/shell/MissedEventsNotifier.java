@@ -16,10 +16,12 @@ record MissedEventsNotifier(WindowViewModel window) {
         List<Mark> missed = window.missed().comeBack();
         if (!missed.isEmpty()) {
             MarkWords words = new MarkWords(Messages.of(
-                    TimelineView.class, "Timeline", window.language().get()));
+                    TimelineView.class,
+                    "Timeline",
+                    window.appearance().language().get()));
             words.nameNodesAsIn(window.moment().snapshot().get());
-            Messages texts =
-                    Messages.of(WindowView.class, "Shell", window.language().get());
+            Messages texts = Messages.of(
+                    WindowView.class, "Shell", window.appearance().language().get());
             window.showNotice(new Notice(
                     Notice.Severity.WARNING, texts.get("missed", words.full(missed.getFirst()), missed.size() - 1)));
         }

@@ -85,13 +85,18 @@ final class PictureView extends StackPane {
         slotMap.prefHeightProperty()
                 .bind(heightProperty()
                         .map(Number::doubleValue)
-                        .map(all -> Math.max(all * SLOT_MAP_SHARE, Math.min(all / 2, all - PICTURE_EM * window.em()))));
+                        .map(all -> Math.max(
+                                all * SLOT_MAP_SHARE,
+                                Math.min(
+                                        all / 2,
+                                        all - PICTURE_EM * window.appearance().em()))));
         unfold = Parts.toggle("slot-map-toggle", texts.get("page.slotmap"));
         unfold.selectedProperty().bindBidirectional(navigation.slotMap());
         Button toTables = viewSwitchButton("tables", "mdi2t-table", texts);
         toTables.contentDisplayProperty()
                 .bind(topology.widthProperty()
-                        .map(width -> width.doubleValue() < TERSE_BELOW_EM * window.em()
+                        .map(width -> width.doubleValue()
+                                        < TERSE_BELOW_EM * window.appearance().em()
                                 ? ContentDisplay.GRAPHIC_ONLY
                                 : ContentDisplay.LEFT));
         Hint.explain(toTables, toTables.getText());
@@ -106,7 +111,7 @@ final class PictureView extends StackPane {
         getChildren().setAll(pictures, tables);
         updates = Subscription.combine(
                 navigation.follow(this::arrange),
-                window.presenting().subscribe(this::arrange),
+                window.appearance().presenting().subscribe(this::arrange),
                 window.moment().snapshot().map(now -> now.topology().shape()).subscribe(shape -> arrange()),
                 window.compared().subscribe(this::compare));
     }
@@ -142,7 +147,7 @@ final class PictureView extends StackPane {
     }
 
     private void arrange() {
-        boolean isPresenting = window.presenting().get();
+        boolean isPresenting = window.appearance().presenting().get();
         boolean hasSlots = window.moment().snapshot().get().topology().has(Capability.SLOTS);
         topology.setPresented(isPresenting);
         Parts.show(unfold, hasSlots);
@@ -168,7 +173,7 @@ final class PictureView extends StackPane {
             other = Optional.of(new OtherFutureView(
                     window.moment(),
                     window.selection(),
-                    window.reduceMotion(),
+                    window.appearance().reduceMotion(),
                     futureTexts,
                     () -> window.compared().set(Optional.empty())));
             half(other.get());

@@ -27,7 +27,7 @@ final class RoomyPane extends StackPane {
         scroll.setFitToWidth(true);
         scroll.setFitToHeight(true);
         getChildren().setAll(page);
-        updates = window.zoomPercent().subscribe(percent -> requestLayout());
+        updates = window.appearance().zoomPercent().subscribe(percent -> requestLayout());
     }
 
     /** Enables the minimum size. It is off for tables, which fit any size, and for presentations, where the audience cannot scroll. */
@@ -43,7 +43,7 @@ final class RoomyPane extends StackPane {
     /** Decides whether to scroll. By the time of the layout, zoom, size and presentation mode all have their new values. */
     @Override
     protected void layoutChildren() {
-        double em = window.em();
+        double em = window.appearance().em();
         boolean isSmall = isMinSizeEnabled
                 && (getScene().getHeight() < SMALL_BELOW_EM * em || getScene().getWidth() < WIDTH_EM * em);
         page.setMinSize(isSmall ? WIDTH_EM * em : USE_COMPUTED_SIZE, isSmall ? HEIGHT_EM * em : USE_COMPUTED_SIZE);

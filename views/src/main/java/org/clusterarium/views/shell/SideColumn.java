@@ -85,7 +85,7 @@ final class SideColumn extends VBox {
                         selected.node(),
                         selected.slot(),
                         navigation.chaos(),
-                        window.presenting(),
+                        window.appearance().presenting(),
                         window.lesson().isBeside(),
                         heightProperty(),
                         lessonColumn.heightProperty()))
@@ -118,7 +118,7 @@ final class SideColumn extends VBox {
     }
 
     private boolean isShort() {
-        return getHeight() < MIN_HEIGHT_FOR_BOTH * window.em();
+        return getHeight() < MIN_HEIGHT_FOR_BOTH * window.appearance().em();
     }
 
     private boolean yieldsToStory() {
@@ -133,7 +133,7 @@ final class SideColumn extends VBox {
 
     private void arrange() {
         boolean hasLesson = window.lesson().isBeside().get();
-        boolean isPresenting = window.presenting().get();
+        boolean isPresenting = window.appearance().presenting().get();
         // a forecast is worth showing to a class, unless a lesson needs the room
         boolean hasPage = navigation.column().get()
                 && (isPresenting

@@ -51,7 +51,7 @@ public final class Slide {
         Parts.style(page, Slide.class, "Shell.css");
         scene = new Scene(new StackPane(page), WIDTH, HEIGHT);
         theme.applyTo(scene);
-        scene.getStylesheets().add(WindowView.zoomSheet(WindowViewModel.PRESENTED_ZOOM_PERCENT / 100.0));
+        scene.getStylesheets().add(WindowView.zoomSheet(Appearance.PRESENTED_ZOOM_PERCENT / 100.0));
         // canvases need their size and colours before they draw
         scene.getRoot().applyCss();
         scene.getRoot().layout();

@@ -24,7 +24,7 @@ final class StartPicture extends VBox {
     StartPicture(WindowViewModel window, Messages texts) {
         this.window = window;
         TopologyViewModel model = new TopologyViewModel(moment, new SelectionViewModel());
-        model.reduceMotion().bind(window.reduceMotion());
+        model.reduceMotion().bind(window.appearance().reduceMotion());
         moment.slowsElections().bind(window.moment().slowsElections());
         picture = new TopologyView(model, texts.locale());
         picture.setPresented(true);
@@ -47,7 +47,7 @@ final class StartPicture extends VBox {
     /** Advances the picture. With reduced motion, or while the user is away, it shows only the first moment, so that an idle window costs little. */
     void pulse(long elapsedWallMicros) {
         boolean plays = isVisible()
-                && !window.reduceMotion().get()
+                && !window.appearance().reduceMotion().get()
                 && !window.moment().unattended().get();
         playedMicros = plays ? playedMicros + elapsedWallMicros : 0;
     }

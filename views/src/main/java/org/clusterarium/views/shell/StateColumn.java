@@ -54,8 +54,9 @@ final class StateColumn extends VBox {
         getStyleClass().add("state-column");
         getChildren().setAll(checks, story);
         heightProperty()
-                .subscribe(
-                        height -> story.pseudoClassStateChanged(SHORT, height.doubleValue() < ROOMY_EM * window.em()));
+                .subscribe(height -> story.pseudoClassStateChanged(
+                        SHORT,
+                        height.doubleValue() < ROOMY_EM * window.appearance().em()));
         updates = Subscription.combine(
                 // give the story more height in a recording, because users open a recording to read it
                 window.moment()

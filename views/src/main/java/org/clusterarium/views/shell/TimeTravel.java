@@ -158,7 +158,7 @@ final class TimeTravel implements HistoryView.Navigation {
     }
 
     private HistoryWords words() {
-        return new HistoryWords(window.language().get(), ZoneId.systemDefault());
+        return new HistoryWords(window.appearance().language().get(), ZoneId.systemDefault());
     }
 
     private void showWarning(String text) {

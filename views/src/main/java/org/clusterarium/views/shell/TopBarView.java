@@ -112,7 +112,7 @@ final class TopBarView extends HBox {
                 outage.widthProperty(),
                 migration.visibleProperty(),
                 migration.widthProperty()));
-        subscriptions.add(window.zoomPercent().subscribe(percent -> fit()));
+        subscriptions.add(window.appearance().zoomPercent().subscribe(percent -> fit()));
         subscriptions.add(viewModel.pills().subscribe(this::show));
         subscriptions.add(Changes.follow(
                 this::showState,
@@ -154,11 +154,12 @@ final class TopBarView extends HBox {
                         .filter(Region::isVisible)
                         .mapToDouble(Region::getWidth)
                         .sum();
-        ContentDisplay parts = room < TERSE_BELOW_EM * window.em() ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT;
+        ContentDisplay parts =
+                room < TERSE_BELOW_EM * window.appearance().em() ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT;
         operate.setContentDisplay(parts);
         palette.setContentDisplay(parts);
         console.setContentDisplay(parts);
-        tabs.setTerse(getWidth() < TERSE_TABS_BELOW_EM * window.em());
+        tabs.setTerse(getWidth() < TERSE_TABS_BELOW_EM * window.appearance().em());
         boolean isWatching = window.page().get() instanceof Page.Watching;
         showIfNeeded(tabs, isWatching);
         showIfNeeded(
@@ -235,22 +236,23 @@ final class TopBarView extends HBox {
         settings.setMinWidth(USE_PREF_SIZE);
         Hint.explain(settings, messages.get("settings.help"));
         settings.setAccessibleText(messages.get("settings.help"));
-        CheckMenuItem motion = check("motion.name", window.reduceMotion());
+        CheckMenuItem motion = check("motion.name", window.appearance().reduceMotion());
         CheckMenuItem contrast = new CheckMenuItem(messages.get("contrast.name"));
         contrast.setOnAction(event -> run.accept("highContrast"));
-        subscriptions.add(window.theme().subscribe(theme -> contrast.setSelected(theme.hasHighContrast())));
+        subscriptions.add(
+                window.appearance().theme().subscribe(theme -> contrast.setSelected(theme.hasHighContrast())));
         CheckMenuItem side = check("panel.name", window.navigation().column());
         settings.getItems()
                 .setAll(
-                        item(messages.get("action.theme"), window::switchTheme),
+                        item(messages.get("action.theme"), window.appearance()::switchTheme),
                         item(messages.get("language.other"), window::switchLanguage),
                         contrast,
                         motion,
                         side,
                         new SeparatorMenuItem(),
-                        item(messages.get("action.zoomIn"), window::zoomIn),
-                        item(messages.get("action.zoomOut"), window::zoomOut),
-                        item(messages.get("action.zoomReset"), window::resetZoom));
+                        item(messages.get("action.zoomIn"), window.appearance()::zoomIn),
+                        item(messages.get("action.zoomOut"), window.appearance()::zoomOut),
+                        item(messages.get("action.zoomReset"), window.appearance()::resetZoom));
         return settings;
     }
 

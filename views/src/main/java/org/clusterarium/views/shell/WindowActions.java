@@ -248,8 +248,8 @@ final class WindowActions {
 
     /** A presentation has room only for the picture, so it ends. */
     private void showAllDeployments() {
-        if (window.presenting().get()) {
-            window.togglePresentation();
+        if (window.appearance().presenting().get()) {
+            window.appearance().togglePresentation();
         }
         window.show(new Page.All());
     }
@@ -259,7 +259,10 @@ final class WindowActions {
         registry.add("fleet", "Shortcut+0", this::showAllDeployments);
         registry.add("nextRegion", "F6", () -> view.toRegion(1));
         registry.add("previousRegion", "Shift+F6", () -> view.toRegion(-1));
-        registry.add("present", Shortcuts.choose("F11", "Shortcut+Shift+Enter F11"), window::togglePresentation);
+        registry.add(
+                "present",
+                Shortcuts.choose("F11", "Shortcut+Shift+Enter F11"),
+                window.appearance()::togglePresentation);
         registry.add("copyPicture", "Shortcut+Shift+C", view::copyPicture);
         registry.add(
                 "sidePanel",
@@ -328,19 +331,26 @@ final class WindowActions {
     }
 
     private void addAppearance() {
-        registry.add("theme", "", window::switchTheme);
+        registry.add("theme", "", window.appearance()::switchTheme);
         registry.add(
                 "highContrast",
                 "",
-                () -> window.theme().set(window.theme().get().withOtherContrast()));
+                () -> window.appearance()
+                        .theme()
+                        .set(window.appearance().theme().get().withOtherContrast()));
         registry.add("language", "", window::switchLanguage);
         registry.add(
                 "reduceMotion",
                 "",
-                () -> window.reduceMotion().set(!window.reduceMotion().get()));
-        registry.add("zoomIn", "Shortcut+Plus Shortcut+Equals Shortcut+Shift+Equals Shortcut+Add", window::zoomIn);
-        registry.add("zoomOut", "Shortcut+Minus Shortcut+Subtract", window::zoomOut);
-        registry.add("zoomReset", "Shortcut+Shift+0", window::resetZoom);
+                () -> window.appearance()
+                        .reduceMotion()
+                        .set(!window.appearance().reduceMotion().get()));
+        registry.add(
+                "zoomIn",
+                "Shortcut+Plus Shortcut+Equals Shortcut+Shift+Equals Shortcut+Add",
+                window.appearance()::zoomIn);
+        registry.add("zoomOut", "Shortcut+Minus Shortcut+Subtract", window.appearance()::zoomOut);
+        registry.add("zoomReset", "Shortcut+Shift+0", window.appearance()::resetZoom);
     }
 
     private List<WindowAction> faults() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
@@ -63,7 +64,7 @@ final class WindowContent extends StackPane {
 
     WindowContent(WindowViewModel window) {
         this.window = window;
-        Locale language = window.language().get();
+        Locale language = window.appearance().language().get();
         messages = Messages.of(WindowView.class, "Shell", language);
         window.lesson().setLanguage(language);
         Parts.style(this, WindowView.class, "Shell.css");
@@ -100,9 +101,10 @@ final class WindowContent extends StackPane {
         subscriptions.add(window.page().subscribe(this::showPage));
         subscriptions.add(focus::dispose);
         subscriptions.add(aids::dispose);
-        subscriptions.add(window.presenting().subscribe(this::present));
+        ReadOnlyBooleanProperty presenting = window.appearance().presenting();
+        subscriptions.add(presenting.subscribe(this::present));
         subscriptions.add(window.lesson().isBeside().subscribe(isBeside -> showLesson(page, isBeside)));
-        subscriptions.add(window.presenting().and(window.lesson().isBeside()).subscribe((before, after) -> {
+        subscriptions.add(presenting.and(window.lesson().isBeside()).subscribe((before, after) -> {
             if (window.page().get() instanceof Page.Empty || window.page().get() instanceof Page.All) {
                 showPage(window.page().get());
             }
@@ -316,21 +318,22 @@ final class WindowContent extends StackPane {
 
     /** Whether a lesson is being presented. While its lab starts, the start page and the overview are left blank. */
     private boolean isBetweenLessons() {
-        return window.presenting().get() && window.lesson().isBeside().get();
+        return window.appearance().presenting().get()
+                && window.lesson().isBeside().get();
     }
 
     private void showLesson(BorderPane page, boolean isBeside) {
         if (isBeside && lesson.isEmpty()) {
             lesson = Optional.of(
                     new LessonView(window.lesson(), Messages.of(LessonView.class, "Lesson", messages.locale())));
-            lesson.get().setPresented(window.presenting().get());
+            lesson.get().setPresented(window.appearance().presenting().get());
             lesson.get().setPrefHeight(0);
             VBox.setVgrow(lesson.get(), Priority.ALWAYS);
             lessonColumn.getChildren().addFirst(lesson.get());
         }
         page.setRight(isBeside ? lessonColumn : null);
         page.pseudoClassStateChanged(WITH_LESSON, isBeside);
-        lesson.filter(any -> isBeside && !window.presenting().get())
+        lesson.filter(any -> isBeside && !window.appearance().presenting().get())
                 .ifPresent(view -> focus.focusOnNextFrame(() -> view));
     }
 

@@ -5,7 +5,7 @@ import org.clusterarium.views.theme.Theme;
 
 /**
  * What the window remembers between two starts. The application loads it before it makes the window and saves
- * {@link WindowViewModel#settings()} when they change.
+ * {@link Appearance#settings()} when they change.
  *
  * @param language English or Simplified Chinese
  * @param reduceMotion whether link intensity replaces moving messages

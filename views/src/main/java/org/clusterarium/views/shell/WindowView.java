@@ -78,11 +78,11 @@ public final class WindowView extends StackPane {
         addEventFilter(InputEvent.ANY, event -> driver.wake());
         setOnDragOver(this::onDragOver);
         setOnDragDropped(this::onDragDropped);
-        subscriptions.add(window.language().subscribe(value -> rebuild()));
+        subscriptions.add(window.appearance().language().subscribe(value -> rebuild()));
         subscriptions.add(sceneProperty().subscribe(value -> onSceneChanged()));
-        subscriptions.add(window.theme().subscribe(value -> applyStyles()));
-        subscriptions.add(window.zoomPercent().subscribe(value -> applyStyles()));
-        subscriptions.add(window.presenting().subscribe(value -> applyStyles()));
+        subscriptions.add(window.appearance().theme().subscribe(value -> applyStyles()));
+        subscriptions.add(window.appearance().zoomPercent().subscribe(value -> applyStyles()));
+        subscriptions.add(window.appearance().presenting().subscribe(value -> applyStyles()));
         subscriptions.add(sceneProperty()
                 .flatMap(Scene::windowProperty)
                 .flatMap(Window::focusedProperty)
@@ -167,10 +167,10 @@ public final class WindowView extends StackPane {
         if (getScene() != null && getScene().getWindow() instanceof Stage stage && stage.isIconified()) {
             return FramePace.Audience.NOBODY;
         }
-        if (window.presenting().get()) {
+        if (window.appearance().presenting().get()) {
             return FramePace.Audience.CLASS;
         }
-        if (window.reduceMotion().get()) {
+        if (window.appearance().reduceMotion().get()) {
             return FramePace.Audience.WITHOUT_MOTION;
         }
         return content != null && content.isStatic() ? FramePace.Audience.OPERATOR : FramePace.Audience.SOMEBODY;
@@ -216,9 +216,9 @@ public final class WindowView extends StackPane {
         if (scene == null) {
             return;
         }
-        window.theme().get().applyTo(scene);
+        window.appearance().theme().get().applyTo(scene);
         scene.getStylesheets().remove(zoomSheet);
-        zoomSheet = zoomSheet(window.em() / Palette.BASE_FONT_SIZE);
+        zoomSheet = zoomSheet(window.appearance().em() / Palette.BASE_FONT_SIZE);
         scene.getStylesheets().add(zoomSheet);
     }
 
@@ -234,9 +234,9 @@ public final class WindowView extends StackPane {
 
     private void rememberSize() {
         if (getWidth() > 0 && getHeight() > 0) {
-            double em = window.em();
-            window.rememberSize(getWidth(), getHeight());
-            if (em != window.em()) {
+            double em = window.appearance().em();
+            window.appearance().rememberSize(getWidth(), getHeight());
+            if (em != window.appearance().em()) {
                 applyStyles();
             }
         }
@@ -262,7 +262,7 @@ public final class WindowView extends StackPane {
      * lesson's pages even if a button has the focus.
      */
     private void filterKey(KeyEvent event) {
-        boolean isPresenting = window.presenting().get();
+        boolean isPresenting = window.appearance().presenting().get();
         boolean isTyping = event.getTarget() instanceof TextInputControl;
         boolean isOnButton = event.getTarget() instanceof ButtonBase
                 || event.getTarget() instanceof ComboBoxBase
@@ -344,9 +344,9 @@ public final class WindowView extends StackPane {
                 selection.slot().set(SelectionViewModel.NO_SLOT);
                 selection.node().set(Optional.empty());
                 selection.host().set(Optional.empty());
-            } else if (window.presenting().get() && isHintShown) {
-                window.togglePresentation();
-            } else if (window.presenting().get()) {
+            } else if (window.appearance().presenting().get() && isHintShown) {
+                window.appearance().togglePresentation();
+            } else if (window.appearance().presenting().get()) {
                 window.showNotice(endPresentationHint());
             } else {
                 window.staged().clear();
@@ -356,7 +356,10 @@ public final class WindowView extends StackPane {
         private Notice endPresentationHint() {
             return new Notice(
                     Notice.Severity.INFO,
-                    Messages.of(WindowView.class, "Shell", window.language().get())
+                    Messages.of(
+                                    WindowView.class,
+                                    "Shell",
+                                    window.appearance().language().get())
                             .get("present.end"));
         }
     }

@@ -8,14 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.SimpleBooleanProperty;
-import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -41,8 +36,6 @@ import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.operation.OperationsViewModel;
 import org.clusterarium.views.operation.StagedPlanViewModel;
 import org.clusterarium.views.shell.DeploymentPage.Place;
-import org.clusterarium.views.theme.Palette;
-import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.timeline.MissedEvents;
 import org.clusterarium.views.timeline.TimelineViewModel;
 
@@ -51,10 +44,6 @@ import org.clusterarium.views.timeline.TimelineViewModel;
  * window's thread; other threads come in through {@link #onWindowThread(Runnable)}.
  */
 public final class WindowViewModel {
-    private static final int ZOOM_STEP_PERCENT = 10;
-
-    /** The smallest words are 0.85 em high, and must have 18 pixels to be read from the last row. */
-    static final int PRESENTED_ZOOM_PERCENT = 165;
 
     private final MomentViewModel moment = new MomentViewModel();
     private final SelectionViewModel selection = new SelectionViewModel();
@@ -64,21 +53,12 @@ public final class WindowViewModel {
     private final ObservableList<Deployment> deployments = FXCollections.observableArrayList();
     private final ReadOnlyObjectWrapper<Page> page = new ReadOnlyObjectWrapper<>(new Page.Empty());
     private final ReadOnlyObjectWrapper<Optional<Notice>> notice = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ObjectProperty<Theme> theme = new SimpleObjectProperty<>();
-    private final ObjectProperty<Locale> language = new SimpleObjectProperty<>();
-    private final BooleanProperty reduceMotion = new SimpleBooleanProperty();
-    private final IntegerProperty zoomPercent = new SimpleIntegerProperty();
-
-    private final ObjectProperty<Runnable> onSettingsChanged = new SimpleObjectProperty<>(() -> {});
 
     private final ObjectProperty<Optional<Labs>> labs = new SimpleObjectProperty<>(Optional.empty());
     private final Map<FileAction, ObjectProperty<Optional<Runnable>>> files = new EnumMap<>(FileAction.class);
     private final LessonViewModel lesson;
     private final ExperimentViewModel experiment;
-    private final BooleanProperty maximized = new SimpleBooleanProperty();
-    private final BooleanProperty presenting = new SimpleBooleanProperty();
     private final MissedEvents missed = new MissedEvents(moment);
-    private int usualZoomPercent;
     private Page pageBeforeMigration = new Page.Empty();
     private final ObjectProperty<Optional<Deployment>> compared = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<Consumer<List<Path>>>> droppedFiles =
@@ -99,11 +79,12 @@ public final class WindowViewModel {
     private final TimeTravel travel = new TimeTravel(this);
 
     private final Executor windowThread;
-    private final WindowSize size;
+    private final Appearance appearance;
 
     /** @param windowThread runs a task later on the thread of the window, e.g. {@code Platform::runLater} */
     public WindowViewModel(WindowSettings settings, Executor windowThread) {
         this.windowThread = windowThread;
+        appearance = new Appearance(settings);
         operations = new OperationsViewModel(moment, selection, windowThread);
         health = new HealthViewModel(moment, answers, operations.running()::underWay, connections::get, windowThread);
         health.verdict()
@@ -126,15 +107,9 @@ public final class WindowViewModel {
         history = new HistoryViewModel(moment, HistoryViewModel.BACKGROUND, windowThread);
         timeline.setOnBeyondRange(travel::jumpBeyondTimeline);
         simulating = new SimulatingViewModel(moment, operations.staged(), windowThread);
-        theme.set(settings.theme());
-        language.set(settings.language());
-        reduceMotion.set(settings.reduceMotion());
-        moment.slowsElections().bind(reduceMotion.not());
+        moment.slowsElections().bind(appearance.reduceMotion().not());
         experiment = new ExperimentViewModel(moment, labs, windowThread);
         lesson = new LessonViewModel(moment, labs, windowThread);
-        zoomPercent.set(settings.zoomPercent());
-        maximized.set(settings.isMaximized());
-        size = new WindowSize(settings);
         // a lesson takes the place of the column
         lesson.isBeside().subscribe(isBeside -> navigation.column().set(!isBeside));
         List.of(lesson.isBeside(), moment.deployment())
@@ -143,9 +118,6 @@ public final class WindowViewModel {
                         navigation.tab().set(Place.LIVE);
                     }
                 }));
-        List.of(theme, language, reduceMotion, zoomPercent, maximized)
-                .forEach(choice -> choice.subscribe(
-                        (before, after) -> onSettingsChanged.get().run()));
     }
 
     public MomentViewModel moment() {
@@ -309,53 +281,15 @@ public final class WindowViewModel {
         notice.set(Optional.empty());
     }
 
-    public ObjectProperty<Theme> theme() {
-        return theme;
-    }
-
-    public void switchTheme() {
-        theme.set(theme.get().opposite());
-    }
-
-    /** {@link Locale#ENGLISH} or {@link Locale#SIMPLIFIED_CHINESE}. */
-    public ObjectProperty<Locale> language() {
-        return language;
+    public Appearance appearance() {
+        return appearance;
     }
 
     public void switchLanguage() {
         // dismiss the notice, because its text is in the old language
         dismissNotice();
+        ObjectProperty<Locale> language = appearance.language();
         language.set(Locale.ENGLISH.equals(language.get()) ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH);
-    }
-
-    public BooleanProperty reduceMotion() {
-        return reduceMotion;
-    }
-
-    /** The zoom in percent, from 100 to 200. */
-    public IntegerProperty zoomPercent() {
-        return zoomPercent;
-    }
-
-    /** Size of the window's font in pixels.  */
-    public double em() {
-        return zoomPercent.get() * (presenting.get() ? Palette.BASE_FONT_SIZE : size.font()) / 100;
-    }
-
-    public void zoomIn() {
-        zoomTo(zoomPercent.get() + ZOOM_STEP_PERCENT);
-    }
-
-    public void zoomOut() {
-        zoomTo(zoomPercent.get() - ZOOM_STEP_PERCENT);
-    }
-
-    public void resetZoom() {
-        zoomTo(100);
-    }
-
-    private void zoomTo(int percent) {
-        zoomPercent.set(Math.clamp(percent, 100, 200));
     }
 
     /** The handler of a file action, which lets the user choose the file; set by the application, empty while unavailable. Must not block. */
@@ -381,23 +315,6 @@ public final class WindowViewModel {
     /** The failures that occurred while the window was not in use. */
     public MissedEvents missed() {
         return missed;
-    }
-
-    /** Whether presentation mode is on: large type, and none of the controls that only an operator needs. */
-    public ReadOnlyBooleanProperty presenting() {
-        return presenting;
-    }
-
-    /** Begins or ends a presentation. */
-    public void togglePresentation() {
-        if (presenting.get()) {
-            presenting.set(false);
-            zoomPercent.set(usualZoomPercent);
-        } else {
-            usualZoomPercent = zoomPercent.get();
-            presenting.set(true);
-            zoomPercent.set(Math.max(usualZoomPercent, PRESENTED_ZOOM_PERCENT));
-        }
     }
 
     /** How clusters are simulated; set by the application, empty while it offers no simulations. */
@@ -456,33 +373,6 @@ public final class WindowViewModel {
     /** The service that connects to the user's own servers; set by the application, empty while unavailable. */
     public ObjectProperty<Optional<Connections>> connections() {
         return connections;
-    }
-
-    void rememberSize(double newWidth, double newHeight) {
-        size.set(newWidth, newHeight, maximized.get());
-        onSettingsChanged.get().run();
-    }
-
-    /** Whether the window fills the screen; set by the code that has changed it. */
-    public BooleanProperty maximized() {
-        return maximized;
-    }
-
-    /** The callback for changes of {@link #settings()}; set by the application, which should save them soon. Must not block. */
-    public ObjectProperty<Runnable> onSettingsChanged() {
-        return onSettingsChanged;
-    }
-
-    /** How the window looks now, to be saved. */
-    public WindowSettings settings() {
-        return new WindowSettings(
-                theme.get(),
-                language.get(),
-                reduceMotion.get(),
-                presenting.get() ? usualZoomPercent : zoomPercent.get(),
-                size.width(),
-                size.height(),
-                maximized.get());
     }
 
     /** Runs a task later on the window's thread. */

@@ -155,7 +155,7 @@ class KeyboardTest {
         robot.type(KeyCode.I);
         until(() -> owner() instanceof TextField field && field.getText().equals("zoomi"));
         robot.type(KeyCode.ENTER);
-        until(() -> window.zoomPercent().get() == 110);
+        until(() -> window.appearance().zoomPercent().get() == 110);
     }
 
     @Test
@@ -209,7 +209,7 @@ class KeyboardTest {
     @Test
     void zoomLeavesNothingOutsideTheWindowAndWideWindowsHaveLargerText() throws TimeoutException {
         for (int percent : new int[] {200, 100}) {
-            FxStage.onFx(() -> window.zoomPercent().set(percent));
+            FxStage.onFx(() -> window.appearance().zoomPercent().set(percent));
             FxStage.settle(stage, () -> view.renderFrame(0));
             Node bar = FxStage.onFx(() -> view.lookup(".top-bar"));
             assertThat(FxStage.onFx(

@@ -27,13 +27,13 @@ class LessonFitTest {
         Locale language = Locale.forLanguageTag(tag);
         List<String> hidden = FxStage.onFx(() -> {
             WindowViewModel window = new WindowViewModel(WindowSettings.DEFAULT, Platform::runLater);
-            window.language().set(language);
+            window.appearance().language().set(language);
             window.watch(new SampleDeployment(SampleDeployment.KILL - 1));
             WindowView view = new WindowView(window);
             Stage stage = new Stage();
             stage.setScene(new Scene(view, 1280, 720));
             stage.show();
-            window.togglePresentation();
+            window.appearance().togglePresentation();
             try {
                 return LessonCatalog.IDS.stream()
                         .flatMap(id -> hiddenStarts(id, view).stream())
@@ -49,7 +49,8 @@ class LessonFitTest {
 
     private static List<String> hiddenStarts(String id, WindowView view) {
         LessonViewModel lesson = view.viewModel().lesson();
-        Lesson given = LessonCatalog.lesson(id, view.viewModel().language().get());
+        Lesson given = LessonCatalog.lesson(
+                id, view.viewModel().appearance().language().get());
         List<String> hidden = new ArrayList<>();
         lesson.open(given);
         for (int page = 1; page <= given.pages().size(); page++, lesson.turnPage(1)) {

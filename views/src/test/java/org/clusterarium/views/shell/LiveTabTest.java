@@ -76,7 +76,7 @@ class LiveTabTest extends LiveTabFixture {
     @ValueSource(ints = {100, 150})
     void aLongSentenceFitsTheSameRoom(int zoomPercent) {
         open(10 * zoomPercent, 1100, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
-        act(() -> window.zoomPercent().set(zoomPercent));
+        act(() -> window.appearance().zoomPercent().set(zoomPercent));
         double height = place(".headline").getHeight();
 
         act(this::giveLesson);

@@ -102,14 +102,14 @@ class MacWindowTest {
         choose("Help: search");
         choose("Present");
         choose("Quit");
-        assertThat(window.presenting().get()).isFalse();
+        assertThat(window.appearance().presenting().get()).isFalse();
         assertThat(quits).hasValue(1);
     }
 
     @Test
     void aKeyThatIsAlsoInTheMenuActsOnce() {
         new FxRobot().targetWindow(stage).push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.ENTER);
-        assertThat(FxStage.onFx(() -> window.presenting().get())).isTrue();
+        assertThat(FxStage.onFx(() -> window.appearance().presenting().get())).isTrue();
     }
 
     @Test
@@ -125,10 +125,10 @@ class MacWindowTest {
 
     @Test
     void theMenusFollowTheLanguageAndOtherSystemsHaveNone() {
-        FxStage.onFx(() -> window.language().set(Locale.SIMPLIFIED_CHINESE));
+        FxStage.onFx(() -> window.appearance().language().set(Locale.SIMPLIFIED_CHINESE));
         assertThat(bar().getMenus()).map(Menu::getText).containsExactly("文件", "显示", "帮助");
         System.clearProperty(Shortcuts.MAC_PROPERTY);
-        FxStage.onFx(() -> window.language().set(Locale.ENGLISH));
+        FxStage.onFx(() -> window.appearance().language().set(Locale.ENGLISH));
         assertThat(bar() != null).isEqualTo(OS.MAC.isCurrentOs());
     }
 }

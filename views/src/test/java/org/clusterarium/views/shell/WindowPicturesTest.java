@@ -82,7 +82,7 @@ class WindowPicturesTest {
                 Theme.LIGHT,
                 Locale.SIMPLIFIED_CHINESE,
                 SampleDeployment.FAIL - 20_000,
-                window -> window.zoomPercent().set(200),
+                window -> window.appearance().zoomPercent().set(200),
                 "show.beliefs");
     }
 
@@ -108,7 +108,7 @@ class WindowPicturesTest {
                 Theme.DARK,
                 Locale.ENGLISH,
                 SampleDeployment.COVERED + 150_000,
-                window -> window.zoomPercent().set(160));
+                window -> window.appearance().zoomPercent().set(160));
     }
 
     @Test
@@ -140,7 +140,7 @@ class WindowPicturesTest {
                 Theme.DARK,
                 Locale.ENGLISH,
                 SampleDeployment.COVERED + 150_000,
-                window -> window.zoomPercent().set(200));
+                window -> window.appearance().zoomPercent().set(200));
     }
 
     @Test
@@ -150,7 +150,7 @@ class WindowPicturesTest {
                 Theme.LIGHT,
                 Locale.SIMPLIFIED_CHINESE,
                 SampleDeployment.COVERED + 150_000,
-                window -> window.zoomPercent().set(200));
+                window -> window.appearance().zoomPercent().set(200));
     }
 
     @Test
@@ -194,7 +194,7 @@ class WindowPicturesTest {
                 Theme.DARK,
                 Locale.ENGLISH,
                 SampleDeployment.COVERED + 150_000,
-                WindowViewModel::togglePresentation);
+                shown -> shown.appearance().togglePresentation());
     }
 
     @Test

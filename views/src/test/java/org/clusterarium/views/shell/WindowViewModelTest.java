@@ -67,26 +67,26 @@ class WindowViewModelTest {
 
     @Test
     void settingsReflectTheCurrentWindow() {
-        window.switchTheme();
+        window.appearance().switchTheme();
         window.switchLanguage();
-        window.zoomIn();
-        window.reduceMotion().set(true);
-        window.rememberSize(1000, 700);
+        window.appearance().zoomIn();
+        window.appearance().reduceMotion().set(true);
+        window.appearance().rememberSize(1000, 700);
 
-        assertThat(window.settings())
+        assertThat(window.appearance().settings())
                 .isEqualTo(new WindowSettings(Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, true, 110, 1000, 700));
     }
 
     @Test
     void zoomStaysBetweenOneAndTwo() {
         for (int i = 0; i < 20; i++) {
-            window.zoomIn();
+            window.appearance().zoomIn();
         }
-        assertThat(window.zoomPercent().get()).isEqualTo(200);
+        assertThat(window.appearance().zoomPercent().get()).isEqualTo(200);
         for (int i = 0; i < 20; i++) {
-            window.zoomOut();
+            window.appearance().zoomOut();
         }
-        assertThat(window.zoomPercent().get()).isEqualTo(100);
+        assertThat(window.appearance().zoomPercent().get()).isEqualTo(100);
     }
 
     @Test

@@ -147,7 +147,7 @@ class WindowViewTest {
         robot.type(KeyCode.ENTER);
 
         assertThat(find("#palette").isVisible()).isFalse();
-        assertThat(FxStage.onFx(() -> window.theme().get())).isEqualTo(Theme.LIGHT);
+        assertThat(FxStage.onFx(() -> window.appearance().theme().get())).isEqualTo(Theme.LIGHT);
     }
 
     @Test
@@ -195,7 +195,7 @@ class WindowViewTest {
 
         FxStage.onFx(window::switchLanguage);
 
-        assertThat(FxStage.onFx(() -> window.language().get())).isEqualTo(Locale.SIMPLIFIED_CHINESE);
+        assertThat(FxStage.onFx(() -> window.appearance().language().get())).isEqualTo(Locale.SIMPLIFIED_CHINESE);
         // the votes of the sample's election are still on their way
         assertThat(text("#moment-pill")).startsWith("慢放");
         assertThat(Stream.of("#section-beliefs", "#section-state", "#slot-map-toggle"))
@@ -236,7 +236,9 @@ class WindowViewTest {
         WaitForAsyncUtils.waitForFxEvents();
         FxStage.onFx(() -> find(".pictures").lookup(".canvas-view").requestFocus());
         robot.type(KeyCode.ESCAPE);
-        assertThat(window.presenting().get()).as("some remotes send Escape").isTrue();
+        assertThat(window.appearance().presenting().get())
+                .as("some remotes send Escape")
+                .isTrue();
         robot.type(KeyCode.ESCAPE);
         assertSameRoom(before);
 
