@@ -107,13 +107,13 @@ public final class ConnectView extends StackPane {
     private void fillForm() {
         seeds.setPrefRowCount(2);
         seeds.setWrapText(true);
-        form.text("seeds", seeds, viewModel.seeds());
+        form.text("seeds", seeds, viewModel.form().seeds());
         subscriptions.add(viewModel
                 .creating()
                 .subscribe(
                         creates -> seeds.setPromptText(texts.get(creates ? "prompt.seeds.create" : "prompt.seeds"))));
         PasswordField password = new PasswordField();
-        form.text("password", password, viewModel.password());
+        form.text("password", password, viewModel.form().password());
         viewModel.setOnPasswordNeeded(() -> focus(password));
         if (!viewModel.keepsSecrets()) {
             Label note = Parts.label(texts.get("noKeychain"), "dialog-note");
@@ -125,29 +125,46 @@ public final class ConnectView extends StackPane {
     }
 
     private void fillDetails(BooleanProperty more) {
-        detail(more, form.text("name", new TextField(), viewModel.name()));
-        detail(more, form.choice("label", ConnectionLabel.values(), viewModel.label()));
-        detail(more, form.text("group", new TextField(), viewModel.group()));
-        detail(more, form.text("user", new TextField(), viewModel.user()));
-        detail(more, form.text("sentinelUser", new TextField(), viewModel.sentinelUser()));
-        detail(more, form.text("sentinelPassword", new PasswordField(), viewModel.sentinelPassword()));
-        showWhile(more, form.check("tls", viewModel.tls()));
-        ObservableValue<Boolean> tls = more.and(viewModel.tls());
-        detail(tls, form.text("ca", new TextField(), viewModel.caFile()));
-        detail(tls, form.text("certificate", new TextField(), viewModel.certificateFile()));
-        detail(tls, form.text("key", new TextField(), viewModel.keyFile()));
-        detail(tls, form.text("serverName", new TextField(), viewModel.serverName()));
-        detail(tls, form.choice("verification", TlsSettings.Verification.values(), viewModel.verification()));
-        showWhile(more, form.check("ssh", viewModel.ssh()));
-        ObservableValue<Boolean> ssh = more.and(viewModel.ssh());
-        detail(ssh, form.text("sshServer", new TextField(), viewModel.sshServer()));
-        detail(ssh, form.text("sshKey", new TextField(), viewModel.sshKeyFile()));
-        detail(ssh, form.text("sshPassword", new PasswordField(), viewModel.sshPassword()));
+        detail(more, form.text("name", new TextField(), viewModel.form().name()));
+        detail(
+                more,
+                form.choice("label", ConnectionLabel.values(), viewModel.form().label()));
+        detail(more, form.text("group", new TextField(), viewModel.form().group()));
+        detail(more, form.text("user", new TextField(), viewModel.form().user()));
+        detail(more, form.text("sentinelUser", new TextField(), viewModel.form().sentinelUser()));
+        detail(
+                more,
+                form.text(
+                        "sentinelPassword",
+                        new PasswordField(),
+                        viewModel.form().sentinelPassword()));
+        showWhile(more, form.check("tls", viewModel.form().tls()));
+        ObservableValue<Boolean> tls = more.and(viewModel.form().tls());
+        detail(tls, form.text("ca", new TextField(), viewModel.form().caFile()));
+        detail(tls, form.text("certificate", new TextField(), viewModel.form().certificateFile()));
+        detail(tls, form.text("key", new TextField(), viewModel.form().keyFile()));
+        detail(tls, form.text("serverName", new TextField(), viewModel.form().serverName()));
+        detail(
+                tls,
+                form.choice(
+                        "verification",
+                        TlsSettings.Verification.values(),
+                        viewModel.form().verification()));
+        showWhile(more, form.check("ssh", viewModel.form().ssh()));
+        ObservableValue<Boolean> ssh = more.and(viewModel.form().ssh());
+        detail(ssh, form.text("sshServer", new TextField(), viewModel.form().sshServer()));
+        detail(ssh, form.text("sshKey", new TextField(), viewModel.form().sshKeyFile()));
+        detail(
+                ssh,
+                form.text("sshPassword", new PasswordField(), viewModel.form().sshPassword()));
         FormArea map = new FormArea();
         map.prefRowCountProperty()
-                .bind(viewModel.addressMap().map(text -> Math.clamp(text.lines().count(), MIN_MAP_ROWS, MAX_MAP_ROWS)));
-        detail(more, form.text("map", map, viewModel.addressMap()));
-        detail(more, form.text("history", new TextField(), viewModel.history()));
+                .bind(viewModel
+                        .form()
+                        .addressMap()
+                        .map(text -> Math.clamp(text.lines().count(), MIN_MAP_ROWS, MAX_MAP_ROWS)));
+        detail(more, form.text("map", map, viewModel.form().addressMap()));
+        detail(more, form.text("history", new TextField(), viewModel.form().history()));
         showWhile(more, form.check("save", viewModel.save()));
     }
 

@@ -36,7 +36,7 @@ class ConnectViewModelTest {
     void aWrongAddressIsExplainedInTheLanguageOfTheWindow() {
         ConnectViewModel chinese = new ConnectViewModel(desk, Runnable::run, Locale.SIMPLIFIED_CHINESE);
         chinese.openNew();
-        chinese.seeds().set("localhost:99999");
+        chinese.form().seeds().set("localhost:99999");
 
         chinese.connect();
 
@@ -52,7 +52,7 @@ class ConnectViewModelTest {
 
         desk.keychain.complete(Secrets.typed("of the shop", ""));
 
-        assertThat(dialog.password().get()).isEmpty();
+        assertThat(dialog.form().password().get()).isEmpty();
         assertThat(desk.opened).isEmpty();
     }
 
@@ -62,7 +62,7 @@ class ConnectViewModelTest {
         dialog.askForPassword(ConnectionSettings.to("shop", List.of(SEED)).withLastKnown(others));
         assertThat(dialog.settings().lastKnown()).isEqualTo(others);
 
-        dialog.seeds().set("elsewhere:6380");
+        dialog.form().seeds().set("elsewhere:6380");
         assertThat(dialog.settings().lastKnown()).isEmpty();
     }
 
@@ -70,7 +70,7 @@ class ConnectViewModelTest {
     void aConnectionIsNotOpenedAgainWhileAnOperationRunsOnIt() {
         desk.busy = "shop";
         dialog.askForPassword(ConnectionSettings.to("shop", List.of(SEED)));
-        dialog.name().set("renamed");
+        dialog.form().name().set("renamed");
 
         dialog.connect();
 
@@ -82,14 +82,14 @@ class ConnectViewModelTest {
     @Test
     void aPastedUriFillsItsFieldsAndNoPasswordStaysAmongTheAddresses() {
         dialog.openNew();
-        dialog.seeds().set("rediss://ann:sesame@localhost:6380");
-        dialog.label().set(ConnectionLabel.STAGE);
+        dialog.form().seeds().set("rediss://ann:sesame@localhost:6380");
+        dialog.form().label().set(ConnectionLabel.STAGE);
         ConnectionSettings settings = dialog.settings();
         assertThat(settings.user()).isEqualTo("ann");
         assertThat(settings.tls().enabled()).isTrue();
         assertThat(settings.name()).isEqualTo("localhost:6380");
-        assertThat(dialog.seeds().get()).isEqualTo("localhost:6380");
-        assertThat(dialog.password().get()).isEqualTo("sesame");
+        assertThat(dialog.form().seeds().get()).isEqualTo("localhost:6380");
+        assertThat(dialog.form().password().get()).isEqualTo("sesame");
     }
 
     @Test
@@ -97,11 +97,11 @@ class ConnectViewModelTest {
         desk.opened.addAll(
                 List.of(ConnectionSettings.to("shop", List.of(SEED)), ConnectionSettings.to("bank", List.of(SEED))));
         dialog.edit(desk.opened.getFirst());
-        dialog.name().set("bank");
+        dialog.form().name().set("bank");
         dialog.connect();
         assertThat(dialog.lines().get().getFirst().text()).startsWith("Another connection is called bank.");
 
-        dialog.name().set("store");
+        dialog.form().name().set("store");
         dialog.connect();
         assertThat(desk.renamed).containsExactly("shop to store");
         assertThat(desk.opened).extracting(ConnectionSettings::name).containsExactly("bank", "store");
@@ -110,10 +110,10 @@ class ConnectViewModelTest {
     @Test
     void aTrialProposesTheAddressMapWhichIsUsedWithItsNodeIds() {
         dialog.openNew();
-        dialog.seeds().set("localhost:6380");
+        dialog.form().seeds().set("localhost:6380");
         desk.answer = report(Optional.empty());
         dialog.test();
-        assertThat(dialog.addressMap().get()).isEqualTo("172.17.0.2:6379 = localhost:6380");
+        assertThat(dialog.form().addressMap().get()).isEqualTo("172.17.0.2:6379 = localhost:6380");
         assertThat(dialog.lines().get())
                 .extracting(ConnectViewModel.Line::text)
                 .anyMatch(text -> text.contains("localhost:6380 answers: redis 7.0.15, cluster."))
@@ -132,8 +132,8 @@ class ConnectViewModelTest {
     @Test
     void aFailureIsExplainedAndNothingIsOpened() {
         dialog.openNew();
-        dialog.seeds().set("localhost:6380");
-        dialog.password().set("wrong");
+        dialog.form().seeds().set("localhost:6380");
+        dialog.form().password().set("wrong");
         desk.answer = report(Optional.of(TroubleKind.WRONG_PASSWORD));
         dialog.connect();
         assertThat(desk.opened).isEmpty();
@@ -145,7 +145,7 @@ class ConnectViewModelTest {
                     .contains("Check user and password");
         });
         dialog.cancel();
-        assertThat(dialog.password().get()).isEmpty();
+        assertThat(dialog.form().password().get()).isEmpty();
     }
 
     @Test
@@ -153,22 +153,22 @@ class ConnectViewModelTest {
         dialog.openNew();
         dialog.test();
         assertThat(dialog.lines().get().get(0).text()).contains("at least one node");
-        dialog.seeds().set("localhost:6380");
-        dialog.addressMap().set("172.17.0.2:6379");
+        dialog.form().seeds().set("localhost:6380");
+        dialog.form().addressMap().set("172.17.0.2:6379");
         assertThatThrownBy(dialog::settings).hasMessageContaining("announced = reachable");
-        dialog.addressMap().set("");
-        dialog.ssh().set(true);
-        dialog.sshServer().set("jump");
+        dialog.form().addressMap().set("");
+        dialog.form().ssh().set(true);
+        dialog.form().sshServer().set("jump");
         assertThatThrownBy(dialog::settings).hasMessageContaining("user@host");
     }
 
     @Test
     void aTildeBeforeAFileNameMeansTheHomeFolder() {
-        dialog.seeds().set("localhost:6380");
-        dialog.ssh().set(true);
-        dialog.sshServer().set("ann@jump");
-        dialog.sshKeyFile().set("~/.ssh/id_ed25519");
-        dialog.caFile().set("~ca.pem");
+        dialog.form().seeds().set("localhost:6380");
+        dialog.form().ssh().set(true);
+        dialog.form().sshServer().set("ann@jump");
+        dialog.form().sshKeyFile().set("~/.ssh/id_ed25519");
+        dialog.form().caFile().set("~ca.pem");
 
         assertThat(dialog.settings().ssh().keyFile()).isEqualTo(System.getProperty("user.home") + "/.ssh/id_ed25519");
         assertThat(dialog.settings().tls().caFile()).isEqualTo("~ca.pem");
@@ -191,7 +191,7 @@ class ConnectViewModelTest {
         List<String> created = new ArrayList<>();
         dialog.setOnCreate(created::add);
         dialog.openToCreate();
-        dialog.seeds().set("localhost:6380");
+        dialog.form().seeds().set("localhost:6380");
         dialog.connect();
         assertThat(dialog.lines().get())
                 .singleElement()

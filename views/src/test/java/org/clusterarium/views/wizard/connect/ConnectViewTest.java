@@ -45,10 +45,10 @@ class ConnectViewTest {
         Stage stage = FxStage.show(view, Theme.DARK, 1280, 660);
         FxStage.onFx(() -> {
             dialog.openNew();
-            dialog.seeds().set("localhost:6380");
+            dialog.form().seeds().set("localhost:6380");
             dialog.unfolded().set(true);
-            dialog.tls().set(true);
-            dialog.ssh().set(true);
+            dialog.form().tls().set(true);
+            dialog.form().ssh().set(true);
         });
         FxStage.settle(stage, () -> {});
         FxStage.onFx(dialog::test);

@@ -1,0 +1,276 @@
+package org.clusterarium.views.wizard.connect;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ConnectReport;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
+import org.clusterarium.model.deployment.ConnectionSettings.Listing;
+import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.Secrets;
+import org.clusterarium.model.deployment.SeedText;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.words.Messages;
+
+/** The fields of the connection dialog, and their conversion from and to settings. Use on the window's thread. */
+public final class ConnectForm {
+    private final Messages texts;
+    private final StringProperty name = new SimpleStringProperty("");
+    private final ObjectProperty<ConnectionLabel> label = new SimpleObjectProperty<>(ConnectionLabel.NONE);
+    private final StringProperty group = new SimpleStringProperty("");
+    private final StringProperty history = new SimpleStringProperty("");
+    private final StringProperty seeds = new SimpleStringProperty("");
+    private final StringProperty user = new SimpleStringProperty("");
+    private final StringProperty password = new SimpleStringProperty("");
+    private final StringProperty sentinelUser = new SimpleStringProperty("");
+    private final StringProperty sentinelPassword = new SimpleStringProperty("");
+    private final BooleanProperty tls = new SimpleBooleanProperty();
+    private final StringProperty caFile = new SimpleStringProperty("");
+    private final StringProperty certificateFile = new SimpleStringProperty("");
+    private final StringProperty keyFile = new SimpleStringProperty("");
+    private final StringProperty serverName = new SimpleStringProperty("");
+    private final ObjectProperty<TlsSettings.Verification> verification =
+            new SimpleObjectProperty<>(TlsSettings.Verification.FULL);
+    private final BooleanProperty ssh = new SimpleBooleanProperty();
+    private final StringProperty sshServer = new SimpleStringProperty("");
+    private final StringProperty sshKeyFile = new SimpleStringProperty("");
+    private final StringProperty sshPassword = new SimpleStringProperty("");
+    private final StringProperty addressMap = new SimpleStringProperty("");
+    private AddressMap knownAddresses = AddressMap.EMPTY;
+    private ConnectionSettings filled = ConnectionSettings.to("", List.of());
+
+    ConnectForm(Messages texts) {
+        this.texts = texts;
+    }
+
+    void fill(ConnectionSettings settings) {
+        filled = settings;
+        group.set(settings.listing().group());
+        history.set(settings.listing().history().text());
+        name.set(settings.name());
+        label.set(settings.label());
+        seeds.set(settings.seeds().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(" ")));
+        user.set(settings.user());
+        sentinelUser.set(settings.sentinelUser());
+        password.set("");
+        sentinelPassword.set("");
+        tls.set(settings.tls().enabled());
+        caFile.set(settings.tls().caFile());
+        certificateFile.set(settings.tls().certificateFile());
+        keyFile.set(settings.tls().keyFile());
+        serverName.set(settings.tls().serverName());
+        verification.set(settings.tls().verification());
+        ssh.set(settings.ssh().enabled());
+        SshSettings server = settings.ssh();
+        sshServer.set(server.enabled() ? server.user() + "@" + server.host() + ":" + server.port() : "");
+        sshKeyFile.set(server.keyFile());
+        sshPassword.set("");
+        knownAddresses = settings.addressMap();
+        addressMap.set(AddressMapText.of(knownAddresses));
+    }
+
+    void fillSecrets(Secrets secrets) {
+        secrets.servers().ifPresent(secret -> password.set(new String(secret)));
+        secrets.ssh().ifPresent(secret -> sshPassword.set(new String(secret)));
+        secrets.sentinels().ifPresent(secret -> sentinelPassword.set(new String(secret)));
+    }
+
+    void clearSecrets() {
+        password.set("");
+        sentinelPassword.set("");
+        sshPassword.set("");
+    }
+
+    void addProposedAddresses(ConnectReport report) {
+        knownAddresses = knownAddresses.with(report.proposal().entries());
+        if (!report.proposal().entries().isEmpty()) {
+            addressMap.set(AddressMapText.of(knownAddresses));
+        }
+    }
+
+    /**
+     * The settings entered in the form.
+     *
+     * @param isTaken whether a name belongs to another connection
+     * @throws IllegalArgumentException with a message for the user, if a value is missing or cannot be parsed
+     */
+    ConnectionSettings settings(Predicate<String> isTaken) {
+        SeedText.Parsed parsed = SeedText.parse(seeds.get());
+        if (parsed.seeds().isEmpty()) {
+            throw new IllegalArgumentException(texts.get("problem.seeds"));
+        }
+        tls.set(tls.get() || parsed.encrypted());
+        parsed.password().ifPresent(secret -> {
+            // move a URI's password to its own field, where it is neither shown nor saved with the addresses
+            password.set(secret);
+            user.set(parsed.user());
+
+            seeds.set(parsed.seeds().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(" ")));
+        });
+        String title = name.get().isBlank()
+                ? parsed.seeds().get(0).hostAndPort()
+                : name.get().strip();
+        if (isTaken.test(title)) {
+            throw new IllegalArgumentException(texts.get("problem.name", title));
+        }
+        return new ConnectionSettings(
+                        title,
+                        label.get(),
+                        parsed.seeds(),
+                        user.get().isBlank() ? parsed.user() : user.get().strip(),
+                        new TlsSettings(
+                                tls.get(),
+                                fileName(caFile),
+                                fileName(certificateFile),
+                                fileName(keyFile),
+                                serverName.get().strip(),
+                                verification.get()),
+                        sshSettings(),
+                        AddressMapText.parse(addressMap.get(), knownAddresses, texts),
+                        lastKnown(parsed.seeds()))
+                .withSentinelUser(sentinelUser.get().strip())
+                .with(new Listing(group.get().strip(), true, historySource()));
+    }
+
+    /** The other nodes of the saved connection. They must not get the password once the form names other servers. */
+    private List<NodeAddress> lastKnown(List<NodeAddress> typed) {
+        boolean isSame = filled.ssh().equals(sshSettings())
+                && filled.seeds().stream()
+                        .map(NodeAddress::hostAndPort)
+                        .toList()
+                        .equals(typed.stream().map(NodeAddress::hostAndPort).toList());
+        return isSame ? filled.lastKnown() : List.of();
+    }
+
+    private HistorySource historySource() {
+        HistorySource source = new HistorySource(history.get().strip());
+        if (!source.isValid()) {
+            throw new IllegalArgumentException(texts.get("problem.history"));
+        }
+        return source;
+    }
+
+    Secrets secrets() {
+        return Secrets.typed(password.get(), sshPassword.get(), sentinelPassword.get());
+    }
+
+    /** No shell reads these fields, so the form itself takes a leading {@code ~} for the home folder. */
+    private static String fileName(StringProperty field) {
+        String typed = field.get().strip();
+        return typed.startsWith("~/") || typed.startsWith("~\\")
+                ? System.getProperty("user.home") + typed.substring(1)
+                : typed;
+    }
+
+    private SshSettings sshSettings() {
+        if (!ssh.get()) {
+            return SshSettings.NONE;
+        }
+        String typed = sshServer.get().strip();
+        int at = typed.lastIndexOf('@');
+        if (at < 1) {
+            throw new IllegalArgumentException(texts.get("problem.ssh"));
+        }
+        boolean hasPort = typed.indexOf(':', at) >= 0;
+        NodeAddress server = SeedText.parse(typed.substring(at + 1) + (hasPort ? "" : ":" + SshSettings.DEFAULT_PORT))
+                .seeds()
+                .get(0);
+        return new SshSettings(server.host(), server.port(), typed.substring(0, at), fileName(sshKeyFile), "");
+    }
+
+    public StringProperty name() {
+        return name;
+    }
+
+    public ObjectProperty<ConnectionLabel> label() {
+        return label;
+    }
+
+    /** The group by which the list of all deployments is filtered; may be empty. */
+    public StringProperty group() {
+        return group;
+    }
+
+    /** The history source, in the format of {@link HistorySource}. */
+    public StringProperty history() {
+        return history;
+    }
+
+    /** Addresses and URIs, separated by spaces or lines. */
+    public StringProperty seeds() {
+        return seeds;
+    }
+
+    public StringProperty user() {
+        return user;
+    }
+
+    public StringProperty sentinelUser() {
+        return sentinelUser;
+    }
+
+    public StringProperty password() {
+        return password;
+    }
+
+    /** The password of Sentinels that have one of their own. */
+    public StringProperty sentinelPassword() {
+        return sentinelPassword;
+    }
+
+    public BooleanProperty tls() {
+        return tls;
+    }
+
+    public StringProperty caFile() {
+        return caFile;
+    }
+
+    public StringProperty certificateFile() {
+        return certificateFile;
+    }
+
+    public StringProperty keyFile() {
+        return keyFile;
+    }
+
+    public StringProperty serverName() {
+        return serverName;
+    }
+
+    public ObjectProperty<TlsSettings.Verification> verification() {
+        return verification;
+    }
+
+    public BooleanProperty ssh() {
+        return ssh;
+    }
+
+    /** The SSH server, as {@code user@host[:port]}. */
+    public StringProperty sshServer() {
+        return sshServer;
+    }
+
+    public StringProperty sshKeyFile() {
+        return sshKeyFile;
+    }
+
+    public StringProperty sshPassword() {
+        return sshPassword;
+    }
+
+    /** The address map, as lines of {@code announced = reachable}. */
+    public StringProperty addressMap() {
+        return addressMap;
+    }
+}
