@@ -81,7 +81,7 @@ class FilesOfVersion1Test {
 
         assertThat(plan.movedSlots().size()).isEqualTo(100);
         assertThat(journal.operation().plan().moves()).isEqualTo(plan.moves());
-        assertThat(journal.state().isVerified()).isTrue();
+        assertThat(journal.state().result().isVerified()).isTrue();
     }
 
     @Test

@@ -97,8 +97,9 @@ public record Recovery(
                 .filter(StepAdvice::isOpen)
                 .map(StepAdvice::resumeAs)
                 .anyMatch(step -> step instanceof PlanStep.MoveSlots || step instanceof PlanStep.ImportKeys);
-        if (movesKeys && !state.losses().isEmpty()) {
-            throw new RefusedException(Leftover.LOSS_REPEATS, state.losses().getFirst());
+        if (movesKeys && !state.result().losses().isEmpty()) {
+            throw new RefusedException(
+                    Leftover.LOSS_REPEATS, state.result().losses().getFirst());
         }
     }
 

@@ -474,7 +474,7 @@ class LabNodesWindowTest {
                     .orElseThrow()
                     .state();
             assertThat(end.phase()).isEqualTo(OperationState.OperationPhase.DONE);
-            assertThat(end.checks())
+            assertThat(end.result().checks())
                     .extracting(Reason::what)
                     .contains(isSimulated ? CheckResult.CHECKED_SIMULATED : CheckResult.CHECKED_SAVED_FIRST);
             if (!isSimulated) {

@@ -219,7 +219,7 @@ final class PlacementRepair {
     private static boolean isStoppedMove(OperationState operation) {
         return operation.phase() == OperationPhase.FAILED
                 && !operation.operation().plan().moves().isEmpty()
-                && operation.losses().isEmpty();
+                && operation.result().losses().isEmpty();
     }
 
     private void start(Operations operations, Function<ClusterSurvey, Plan> planner) {

@@ -178,7 +178,7 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
     boolean isInDoubt() {
         OperationState state = progress.state();
         return phase() == OperationPhase.DONE
-                && (!state.isVerified() || !state.unsaved().isEmpty());
+                && (!state.result().isVerified() || !state.result().unsaved().isEmpty());
     }
 
     /** Whether it has ended and can be undone. Undoing a new cluster would leave its slots without an owner, and a removed Sentinel is gone. */

@@ -131,7 +131,7 @@ final class RunningView extends VBox {
         } else if (!isBrief) {
             // the only copy of the replaced data is there
             model.shown().get().stream()
-                    .flatMap(known -> known.progress().state().confirmed().stream())
+                    .flatMap(known -> known.progress().state().result().confirmed().stream())
                     .filter(check -> check.what() == CheckResult.CHECKED_SAVED_FIRST)
                     .forEach(saved -> getChildren()
                             .add(note(
@@ -158,7 +158,7 @@ final class RunningView extends VBox {
         boolean isInDoubt = operation.isInDoubt() || isUncounted;
         Tone tone = isInDoubt || hasKeysLeft() ? Tone.WARN : tone(now);
         String remaining = isUncounted ? "uncounted" : "unsaved";
-        String doubt = switch (operation.progress().state().verdict()) {
+        String doubt = switch (operation.progress().state().result().verdict()) {
             case VERIFIED, NOT_SAVED -> remaining;
             case NOT_VERIFIED, UNFINISHED -> "unverified";
             case CHECK_FAILED -> "checkFailed";
@@ -239,7 +239,7 @@ final class RunningView extends VBox {
         Button end = context.buttonWithHelp("running.end", "", model::end);
         boolean failsAgain = hasMetForeignKeys(operation)
                 || needsNewPlan(operation)
-                || !operation.progress().state().losses().isEmpty();
+                || !operation.progress().state().result().losses().isEmpty();
         boolean canUndo = operation.canBeUndone();
         Button advised = failsAgain ? end : retry;
         if (hasFailedWith(operation, Drift.RESTARTED_SINCE) && !hasFailedWith(operation, MoveObstacle.SLOTS_FAILED)) {
@@ -354,19 +354,24 @@ final class RunningView extends VBox {
     private List<HBox> verification(OperationWords words, OperationState state) {
         List<HBox> all = new ArrayList<>();
         // one reason of each kind, because a silent server must not hide missing keys
-        state.unverifiedReasons().stream()
+        state.result().unverifiedReasons().stream()
                 .collect(Collectors.toMap(Reason::what, doubt -> doubt, (first, later) -> first, LinkedHashMap::new))
                 .values()
                 .forEach(doubt -> all.add(warning(words.get("running.unverified", words.reason(doubt)))));
         if (model.areKeysUncounted().getValue()) {
             all.add(warning(words.get("running.uncounted")));
         }
-        state.unsaved().forEach(unsaved -> all.add(warning(words.get("running.unsaved", words.reason(unsaved)))));
-        if (state.unverifiedReasons().isEmpty()) {
+        state.result()
+                .unsaved()
+                .forEach(unsaved -> all.add(warning(words.get("running.unsaved", words.reason(unsaved)))));
+        if (state.result().unverifiedReasons().isEmpty()) {
             // use green only if the change was also saved; otherwise a restart brings the old value back
-            Tone tone = state.unsaved().isEmpty() ? Tone.OK : Tone.MUTED;
+            Tone tone = state.result().unsaved().isEmpty() ? Tone.OK : Tone.MUTED;
             all.add(note(
-                    tone, "mdi2c-check-circle", "", words.get("running.checked", words.reasons(state.confirmed()))));
+                    tone,
+                    "mdi2c-check-circle",
+                    "",
+                    words.get("running.checked", words.reasons(state.result().confirmed()))));
         }
         return all;
     }

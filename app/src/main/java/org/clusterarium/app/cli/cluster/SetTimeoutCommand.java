@@ -108,14 +108,14 @@ public final class SetTimeoutCommand extends OperationCommand {
 
     @Override
     protected Optional<Object> ownDocument(OperationState end) {
-        if (end.verdict() != ResultVerdict.VERIFIED && end.verdict() != ResultVerdict.NOT_SAVED) {
+        if (end.result().verdict() != ResultVerdict.VERIFIED && end.result().verdict() != ResultVerdict.NOT_SAVED) {
             return Optional.empty();
         }
         List<Node> nodes = steps(end.operation().plan())
                 .map(step -> new Node(
                         Objects.requireNonNull(addresses.get(step.node())),
                         Long.parseLong(step.before()),
-                        end.unsaved().stream()
+                        end.result().unsaved().stream()
                                 .noneMatch(why -> why.facts().getFirst() instanceof List<?> unsaved
                                         && unsaved.contains(step.node()))))
                 .toList();

@@ -25,7 +25,7 @@ final class OperationAdvice {
     private OperationAdvice() {}
 
     static String nextSteps(OperationState state, boolean isBlocked) {
-        if (!state.losses().isEmpty()) {
+        if (!state.result().losses().isEmpty()) {
             return "No more keys move. To end the operation, run clusterarium cluster resume HOST:PORT with --leave or --roll-back.";
         }
         if (isBlocked || state.isOutdated()) {
@@ -35,7 +35,8 @@ final class OperationAdvice {
             return "To continue the rollback, run clusterarium cluster resume HOST:PORT; to end it as it stands, add --leave.";
         }
         if (!state.hasChangedNothing()
-                && state.operation().plan().moves().stream().anyMatch(move -> state.hasRestarted(move.source()))) {
+                && state.operation().plan().moves().stream()
+                        .anyMatch(move -> state.result().hasRestarted(move.source()))) {
             return "To continue, run clusterarium cluster resume HOST:PORT.";
         }
         if (state.hasChangedNothing()) {
@@ -60,8 +61,9 @@ final class OperationAdvice {
     private static Optional<String> adviceAfterRestart(OperationState state, OperationStep failed) {
         return failed.move()
                 .filter(any -> Remedy.of(reason(state, failed)) == Remedy.REPLACE_OR_REMOVE)
-                .filter(move -> state.hasRestarted(move.source()) || state.hasRestarted(move.target()))
-                .map(move -> state.hasRestarted(move.target()) ? OLDER_AT_TARGET : OLDER_AT_SOURCE);
+                .filter(move -> state.result().hasRestarted(move.source())
+                        || state.result().hasRestarted(move.target()))
+                .map(move -> state.result().hasRestarted(move.target()) ? OLDER_AT_TARGET : OLDER_AT_SOURCE);
     }
 
     static Reason reason(OperationState state, OperationStep failed) {

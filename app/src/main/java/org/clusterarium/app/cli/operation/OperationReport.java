@@ -122,7 +122,9 @@ final class OperationReport implements OperationListener {
                     ? strayKeys(session)
                     : List.of();
             ResultVerdict verdict =
-                    strays.isEmpty() || !state.verdict().isOk() ? state.verdict() : ResultVerdict.CHECK_FAILED;
+                    strays.isEmpty() || !state.result().verdict().isOk()
+                            ? state.result().verdict()
+                            : ResultVerdict.CHECK_FAILED;
             printResult(state, verdict, run.journal(), run.progress().problem());
             strays.forEach(console::warn);
             return Verdicts.exitCode(verdict);
@@ -250,9 +252,9 @@ final class OperationReport implements OperationListener {
                             + (foundKeys > 0 ? ", " + Counted.of(foundKeys, "key") + " already there" : "");
             console.printf("%s %s in %.2f s.%n", mark(state, verdict), what, seconds);
             if (phase == OperationPhase.DONE) {
-                printDoubts(state.unverifiedReasons());
-                texts(state.unsaved()).forEach(unsaved -> console.println("Not saved: " + unsaved + "."));
-                texts(state.confirmed()).forEach(check -> console.println("Checked: " + check + "."));
+                printDoubts(state.result().unverifiedReasons());
+                texts(state.result().unsaved()).forEach(unsaved -> console.println("Not saved: " + unsaved + "."));
+                texts(state.result().confirmed()).forEach(check -> console.println("Checked: " + check + "."));
                 printNotes(state);
             }
             for (OperationStep step : state.steps(StepStatus.FAILED)) {
@@ -262,7 +264,7 @@ final class OperationReport implements OperationListener {
             if (phase == OperationPhase.CANCELLED) {
                 console.println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
             } else if (phase != OperationPhase.DONE) {
-                printDoubts(state.unverifiedReasons().stream()
+                printDoubts(state.result().unverifiedReasons().stream()
                         .filter(doubt -> doubt.what() == AtomicObstacle.IMPORT_MAY_WAKE
                                 || doubt.what() == CheckResult.FAILED_IN_HANDOVER
                                 || doubt.what() == CheckResult.CHECK_TARGET_RESTARTED)
@@ -292,21 +294,23 @@ final class OperationReport implements OperationListener {
             console.println(
                     "[NOTE] Half-moved slots went to their target first, and then back. They and their keys count twice.");
         }
-        if (state.hasRestartedMaster() && !plan.moves().isEmpty()) {
+        if (state.result().hasRestartedMaster() && !plan.moves().isEmpty()) {
             console.println(
                     "Run cluster check --deep: a master that loads an older file reopens slots that it had given away.");
         }
     }
 
     private boolean knowsMovedKeys(OperationState state) {
-        return !spansFailover && !state.isOutdated() && !state.mayMiscountKeys();
+        return !spansFailover && !state.isOutdated() && !state.result().mayMiscountKeys();
     }
 
     private static String mark(OperationState state, ResultVerdict verdict) {
-        if (state.phase() == OperationPhase.DONE && state.isPartialRollback()) {
+        if (state.phase() == OperationPhase.DONE && state.result().isPartialRollback()) {
             return "[WARNING] Undone in part:";
         }
-        return verdict == state.verdict() ? Verdicts.mark(verdict) : "[WARNING] Done, but keys stay on wrong nodes:";
+        return verdict == state.result().verdict()
+                ? Verdicts.mark(verdict)
+                : "[WARNING] Done, but keys stay on wrong nodes:";
     }
 
     private List<String> texts(List<Reason> reasons) {
@@ -369,9 +373,9 @@ final class OperationReport implements OperationListener {
         }
         return new Document(
                 verdict.isOk(),
-                verdict.isOk() && state.isVerified(),
-                texts(state.checks()),
-                texts(state.unverifiedReasons()),
+                verdict.isOk() && state.result().isVerified(),
+                texts(state.result().checks()),
+                texts(state.result().unverifiedReasons()),
                 state.phase(),
                 slots,
                 keys,

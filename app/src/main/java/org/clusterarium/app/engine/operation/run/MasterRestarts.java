@@ -144,7 +144,7 @@ public final class MasterRestarts {
 
     /** Whether a replica has replaced a target before it was known to have the moved keys. */
     private static boolean isReplacedTarget(OperationState state, ClusterTopology now, NodeId master) {
-        return state.hasOpenCheck()
+        return state.result().hasOpenCheck()
                 && state.operation().plan().moves().stream()
                         .anyMatch(move -> move.target().equals(master))
                 && Successor.of(master, state.operation().before(), now)

@@ -206,7 +206,7 @@ final class RunProgress implements OperationListener {
         }
         int done = Math.min(all, last.slots() + last.foundSlots());
         // servers that move slots themselves report no keys if they fail
-        boolean isMiscounted = wasByServers && (spansFailover || now.mayMiscountKeys());
+        boolean isMiscounted = wasByServers && (spansFailover || now.result().mayMiscountKeys());
         long keys = isMiscounted ? 0 : past.keys() + (isRunning ? last.keys() : 0);
         boolean isStalled = isRunning
                 && (done > 0 || isMoving(last))

@@ -134,11 +134,11 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     List<Reason> rollbackDoubts(Recovery recovery, MasterRestarts restarts) {
         restarts.requireNoOldCopies(state, now);
         List<Reason> doubts = new ArrayList<>(restarts.doubts(state, now, true).keySet());
-        doubts.addAll(state.lastingDoubts());
+        doubts.addAll(state.result().lastingDoubts());
         recovery.left().stream()
                 .filter(why -> why.what() == CheckResult.WRITES_NOT_PAUSED)
                 .forEach(doubts::add);
-        state.losses().forEach(loss -> doubts.add(Reason.of(CheckResult.CHECK_EARLIER_LOSS, loss)));
+        state.result().losses().forEach(loss -> doubts.add(Reason.of(CheckResult.CHECK_EARLIER_LOSS, loss)));
         recovery.steps().stream()
                 .filter(advice -> advice.step().move().isPresent())
                 .forEach(advice -> doubts.addAll(advice.doubts(state.operation().before(), now)));

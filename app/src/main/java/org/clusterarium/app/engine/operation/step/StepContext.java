@@ -287,7 +287,8 @@ public final class StepContext {
                 && plan.moves().stream().anyMatch(planned -> planned.source().equals(move.source()));
         return options.keepsTarget()
                 && !isSourceIntact
-                && state.filter(known -> known.hasRestarted(move.target())).isEmpty();
+                && state.filter(known -> known.result().hasRestarted(move.target()))
+                        .isEmpty();
     }
 
     /** The deployment when the operation began. */

@@ -49,7 +49,7 @@ class LaggingReplicaTest {
             cluster.send(1, "ACL", "SETUSER", "default", "+psync");
 
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
-            assertThat(TestOperations.now(operations).state().unverifiedReasons())
+            assertThat(TestOperations.now(operations).state().result().unverifiedReasons())
                     .isEmpty();
             assertThat(cluster.send(REPLICA, "DBSIZE")).isEqualTo(new NodeReply.Int(120));
         }
@@ -63,7 +63,7 @@ class LaggingReplicaTest {
             cluster.server(REPLICA).kill();
 
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
-            assertThat(TestOperations.now(operations).state().unverifiedReasons())
+            assertThat(TestOperations.now(operations).state().result().unverifiedReasons())
                     .extracting(Reason::what)
                     .contains(CheckResult.CHECK_REPLICA_BEHIND);
         }

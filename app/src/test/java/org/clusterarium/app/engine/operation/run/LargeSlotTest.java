@@ -106,7 +106,7 @@ class LargeSlotTest {
             operations.setPace(OperationPace.FULL);
             operations.resume();
             awaitPhase(operations, OperationPhase.DONE);
-            assertThat(now(operations).state().unverifiedReasons()).isEmpty();
+            assertThat(now(operations).state().result().unverifiedReasons()).isEmpty();
             assertThat(Suspensions.notice(now(operations).state())).isEmpty();
             assertThat(keysAt(1)).isEqualTo(KEYS);
         }

@@ -167,7 +167,7 @@ class OperationOnLabTest {
             operations.setPace(OperationPace.FULL);
             if (replicas == 0) {
                 Await.until("it fails", () -> state(operations).phase() == OperationPhase.FAILED);
-                assertThat(state(operations).unverifiedReasons()).isNotEmpty();
+                assertThat(state(operations).result().unverifiedReasons()).isNotEmpty();
                 ClusterSurvey seen = done(operations.inspection().survey(Set.of()));
                 assertThatThrownBy(() -> Rollbacks.plan(
                                 state(operations),
@@ -182,7 +182,7 @@ class OperationOnLabTest {
             }
             Await.until("it is done", () -> state(operations).phase() == OperationPhase.DONE);
 
-            assertThat(state(operations).unverifiedReasons()).isEmpty();
+            assertThat(state(operations).result().unverifiedReasons()).isEmpty();
         }
     }
 

@@ -40,9 +40,9 @@ class RestartedTargetTest {
             operations.resume();
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
-            assertThat(TestOperations.now(operations).state().unverifiedReasons())
+            assertThat(TestOperations.now(operations).state().result().unverifiedReasons())
                     .containsExactly(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, target));
-            assertThat(TestOperations.now(operations).state().checks())
+            assertThat(TestOperations.now(operations).state().result().checks())
                     .extracting(Reason::what)
                     .doesNotContain(CheckResult.CHECKED_KEYS);
         }
@@ -69,7 +69,7 @@ class RestartedTargetTest {
                         new OperationPace(100_000)));
                 TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
-                assertThat(TestOperations.now(operations).state().unverifiedReasons())
+                assertThat(TestOperations.now(operations).state().result().unverifiedReasons())
                         .containsExactly(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, target));
             }
         }
@@ -95,7 +95,7 @@ class RestartedTargetTest {
                 done(operations.rollBackUnfinished(id, new OperationPace(100_000)));
                 TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
-                assertThat(TestOperations.now(operations).state().unverifiedReasons())
+                assertThat(TestOperations.now(operations).state().result().unverifiedReasons())
                         .containsExactly(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, target));
             }
         }
@@ -136,7 +136,7 @@ class RestartedTargetTest {
             operations.resume();
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
-            assertThat(TestOperations.now(operations).state().unverifiedReasons())
+            assertThat(TestOperations.now(operations).state().result().unverifiedReasons())
                     .contains(Reason.of(CheckResult.CHECK_NOT_FORGOTTEN, dead, leaving))
                     .extracting(Reason::what)
                     .contains(Leftover.REPLICA_NOT_MOVED);

@@ -120,7 +120,7 @@ class SlotHandoverTest {
             return reply;
         });
 
-        assertThat(end.unverifiedReasons()).extracting(Reason::what).contains(CheckResult.SERVED_HALF_MOVED);
+        assertThat(end.result().unverifiedReasons()).extracting(Reason::what).contains(CheckResult.SERVED_HALF_MOVED);
         Await.until(
                 "the target serves the write",
                 () -> cluster.send(1, "GET", "new" + KEY).equals(NodeReply.Text.of("written")));
@@ -169,7 +169,9 @@ class SlotHandoverTest {
         assertThat(cluster.server(1).ask("GET", KEY))
                 .as("the deleted key is back")
                 .isEqualTo("value");
-        assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(MoveObstacle.KEYS_UNCONFIRMED);
+        assertThat(end.result().unverifiedReasons())
+                .extracting(Reason::what)
+                .containsExactly(MoveObstacle.KEYS_UNCONFIRMED);
     }
 
     @Test
@@ -189,7 +191,9 @@ class SlotHandoverTest {
         assertThat(cluster.server(1).ask("GET", KEY))
                 .as("the deleted key is back")
                 .isEqualTo("value");
-        assertThat(end.unverifiedReasons()).extracting(Reason::what).containsExactly(MoveObstacle.KEYS_UNCONFIRMED);
+        assertThat(end.result().unverifiedReasons())
+                .extracting(Reason::what)
+                .containsExactly(MoveObstacle.KEYS_UNCONFIRMED);
     }
 
     @Test
@@ -211,7 +215,7 @@ class SlotHandoverTest {
             return NodeReply.Unreachable.CLOSED;
         });
 
-        assertThat(end.unverifiedReasons()).contains(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, id(0)));
+        assertThat(end.result().unverifiedReasons()).contains(Reason.of(CheckResult.CHECK_TARGET_RESTARTED, id(0)));
         cluster.send(1, "CLUSTER", "SETSLOT", "0", "NODE", id(1).value());
         assertThat(cluster.server(1).ask("GET", KEY)).isEqualTo("newer");
     }
