@@ -64,8 +64,8 @@ public final class OperationRunner {
     private final Map<MoveCheck, Integer> openChecks;
 
     private final Set<Integer> checkedAgain = new HashSet<>();
-    private final int allSlots;
 
+    private final ProgressTally tally;
     private OperationState state;
     /** The state at the last search for steps that are ready to start. */
     private @Nullable OperationState lastSearchedState;
@@ -73,14 +73,6 @@ public final class OperationRunner {
     private Map<Integer, StepAdvice> advice = Map.of();
     private @Nullable OperationEvent pendingStop;
     private @Nullable IOException journalFailure;
-    private int doneSlots;
-    private int slotsMovedEarlier;
-    /** Slots moved, or found moved, of each step begun, by its number; without those of steps that run. */
-    private final Map<Integer, Integer> slotsByStep = new TreeMap<>();
-
-    private long movedKeys;
-    /** The number of keys that were already at their destination. */
-    private long foundKeys;
 
     /**
      * Creates a runner that does not ask what the servers can do. It moves all slots by SETSLOT and MIGRATE.
@@ -111,10 +103,7 @@ public final class OperationRunner {
             Map<MoveCheck, Integer> openChecks) {
         this.openChecks = openChecks;
         this.context = context;
-        // a rollback can move a slot twice, and each move counts as progress
-        this.allSlots = context.plan().moves().stream()
-                .mapToInt(move -> move.slots().size())
-                .sum();
+        this.tally = new ProgressTally(context.plan());
         this.journal = journal;
         this.state = state;
         this.listener = listener;
@@ -177,9 +166,7 @@ public final class OperationRunner {
                 .map(StepAdvice::resumeAs)
                 .toList());
         advice = byStep;
-        slotsMovedEarlier = state.steps(StepStatus.DONE).stream()
-                .mapToInt(OperationRunner::slots)
-                .sum();
+        tally.countDoneSteps(state);
         journalAndApply(new OperationEvent.Resume());
         for (MoveCheck check : List.copyOf(openChecks.keySet())) {
             repeat(check, Objects.requireNonNull(openChecks.get(check)));
@@ -360,9 +347,7 @@ public final class OperationRunner {
         if (known == null) {
             return Optional.of(step.step());
         }
-        int found = slots(step) - (known.isOpen() ? slots(known.resumeAs()) : 0);
-        slotsMovedEarlier += found;
-        slotsByStep.put(step.number(), found);
+        tally.countFound(step, known);
         return known.isOpen() ? Optional.of(known.resumeAs()) : Optional.empty();
     }
 
@@ -392,10 +377,7 @@ public final class OperationRunner {
 
     private void finish(int number, RunningStep step) {
         StepProgress done = step.progress();
-        doneSlots += done.doneSlots();
-        slotsByStep.merge(number, done.doneSlots(), Integer::sum);
-        movedKeys += done.movedKeys();
-        foundKeys += done.foundKeys();
+        tally.countFinished(number, done);
         done.openChecks().forEach(check -> openChecks.put(check, number));
         done.verifications().forEach(result -> recordVerification(number, result));
         Optional<Verification> readBack = Optional.ofNullable(readBacks.remove(number))
@@ -424,43 +406,7 @@ public final class OperationRunner {
     }
 
     private void reportProgress() {
-        int slots = doneSlots;
-        Map<Integer, Integer> byStep = new TreeMap<>(slotsByStep);
-        long keys = movedKeys;
-        long found = foundKeys;
-        long expected = 0;
-        boolean waitsForUser = false;
-        double travelling = 0;
-        Optional<Reason> awaited = Optional.empty();
-        for (Map.Entry<Integer, RunningStep> one : running.entrySet()) {
-            StepProgress step = one.getValue().progress();
-            awaited = awaited.or(one.getValue()::awaited);
-            slots += step.doneSlots();
-            byStep.merge(one.getKey(), step.doneSlots(), Integer::sum);
-            keys += step.movedKeys();
-            found += step.foundKeys();
-            expected += step.expectedKeys();
-            waitsForUser |= step.waitsForPerson();
-            travelling += step.travelling();
-        }
-        listener.progressed(new OperationListener.Progress(
-                state,
-                slots,
-                slotsMovedEarlier,
-                allSlots,
-                byStep,
-                new OperationListener.Keys(keys, found, expected, false),
-                travelling,
-                waitsForUser,
-                awaited));
-    }
-
-    private static int slots(OperationStep step) {
-        return slots(step.step());
-    }
-
-    private static int slots(PlanStep step) {
-        return step instanceof PlanStep.MoveSlots moved ? moved.move().slots().size() : 0;
+        listener.progressed(tally.progress(state, running));
     }
 
     /** Journals and applies an event; returns false if the journal is unwritable. Then no step starts any more, and running ones stop at a safe point. */
