@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 final class Follower implements AutoCloseable {
     private static final int ROUND_COMMANDS = 5_000;
     private static final int ROUND_BYTES = 1 << 20;
-    private static final int STALE_KEYS = 1_000;
     /** With more stale keys than this, replaying the streams pauses until some have been copied. */
     private static final int MAX_STALE_KEYS = 100_000;
 
@@ -52,6 +51,7 @@ final class Follower implements AutoCloseable {
     private final Links source;
     private final CommandKeys commands;
     private final Replay replay;
+    private final StaleKeyCopy staleKeys;
     private final WriteCounter writes;
     private final ScriptsAsText scripts;
     private final Map<Spool, Cursor> cursors = new LinkedHashMap<>();
@@ -103,6 +103,7 @@ final class Follower implements AutoCloseable {
         run.unknownCommands.forEach(commands::refused);
 
         replay = new Replay(target.positions(PositionKeys.count(from, target.layout())), commands, from.isCluster());
+        staleKeys = new StaleKeyCopy(run, replay, cursors::containsKey, this::sendQueuedWrites);
         if (!replay.isKnown() && !run.values.isWayBack()) {
             // check again that the target is empty: its address may lead to other data than when the migration began
             long keys = target.count(SlotSet.ALL, run.values);
@@ -138,7 +139,7 @@ final class Follower implements AutoCloseable {
                 caughtUpMillis = Pace.millis();
             }
             run.comparison.takeSuspects(replay);
-            hasMore |= copyStaleKeys();
+            hasMore |= staleKeys.copyBatch();
         }
         if (copying.isPresent() && copying.get().copy == null) {
             target.watchMemory();
@@ -303,54 +304,6 @@ final class Follower implements AutoCloseable {
         }
     }
 
-    /** Copies a batch of stale keys from the source. Returns whether more can be copied right away. */
-    private boolean copyStaleKeys() {
-        if (replay.staleKeys() == 0 || !streams.isFollowing()) {
-            return false;
-        }
-        int before = replay.staleKeys();
-        List<Key> stale = replay.nextStale(run.distance().scale(STALE_KEYS, 10 * STALE_KEYS));
-        List<List<Key>> portions = fromSource(
-                        () -> KeyValue.portions(source, run.from.lastLayout(), stale, run.distance()))
-                .orElse(List.of());
-        int copied = 0;
-        for (List<Key> portion : portions) {
-            copied += queueCopies(fromSource(() -> KeyValue.read(
-                            source, run.from.lastLayout(), run.values.from(), portion, !streams.isScanning()))
-                    .orElse(Map.of()));
-            sendQueuedWrites();
-        }
-        return copied > 0 && before > copied;
-    }
-
-    private int queueCopies(Map<Key, KeyValue> read) {
-        int before = replay.staleKeys();
-        read.forEach((key, value) -> {
-            List<NodeCommand> writes = writeCommands(key, value);
-            Optional<Spool> spool = streams.at(value.master())
-                    .filter(cursors::containsKey)
-                    .filter(any -> value.offset().isPresent());
-            if (streams.isScanning()) {
-                replay.copied(key, writes, Replay.NO_STREAM, 0);
-                run.progress.countCopy(key.slot());
-            } else if (spool.isPresent()) {
-                replay.copied(
-                        key,
-                        writes,
-                        spool.get().number(),
-                        spool.get().positionOf(value.offset().orElseThrow()));
-            }
-        });
-        run.comparison.copied(read.keySet());
-        return before - replay.staleKeys();
-    }
-
-    private List<NodeCommand> writeCommands(Key key, KeyValue value) {
-        return value.payload()
-                .map(payload -> run.values.writing(key, payload, value.expireAtMillis()))
-                .orElse(List.of(NodeCommand.of("UNLINK", key)));
-    }
-
     /**
      * Copies the last writes of a source that has stopped for good, and is no longer a master.
      *
@@ -370,24 +323,12 @@ final class Follower implements AutoCloseable {
                 .flatMap(write -> commands.of(write.database(), write.command()).stream())
                 .filter(key -> key.database() < run.values.to().databases())
                 .forEach(replay::markStale);
-        while (replay.staleKeys() > 0) {
-            for (Key key : replay.nextStale(STALE_KEYS)) {
-                KeyValue value = stopped.read(key);
-                Optional<Spool> spool = stopped.spoolOf(value);
-                replay.copied(
-                        key,
-                        writeCommands(key, value),
-                        spool.map(Spool::number).orElse(Replay.NO_STREAM),
-                        spool.map(stream -> stream.positionOf(value.offset().orElseThrow()))
-                                .orElse(0L));
-            }
-            sendQueuedWrites();
-        }
+        staleKeys.copyAll(stopped);
         return true;
     }
 
-    /** Queries the source. Returns empty after a transient failure, which is no reason to discard this follower. */
-    private <T> Optional<T> fromSource(Supplier<T> question) {
+    /** Queries the source. Returns empty after a transient failure, which is no reason to discard the follower. */
+    static <T> Optional<T> fromSource(Supplier<T> question) {
         try {
             return Optional.of(question.get());
         } catch (MigrationException e) {
