@@ -1,9 +1,7 @@
 package org.clusterarium.app.engine.migration;
 
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -13,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.SystemCommands;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
@@ -29,8 +26,6 @@ import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.SwitchRecord;
 import org.clusterarium.model.migration.WriteStop;
-import org.clusterarium.model.parse.Ability;
-import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +49,7 @@ public final class MigrationRun implements Migration {
     private final Runnable permission;
     private final Consumer<SwitchRecord> onSwitch;
     private final Progress progress = new Progress();
+    private final ClientRedirect clients;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicReference<@Nullable SwitchRequest> pendingSwitch = new AtomicReference<>();
     private WriteAccess from;
@@ -62,10 +58,6 @@ public final class MigrationRun implements Migration {
     private volatile @Nullable Direction direction;
     private volatile boolean isSwitching;
     private volatile OptionalLong pauseMillis = OptionalLong.empty();
-    /** The master that applications must use, if the name of their side does not lead to it. */
-    private Optional<String> movedMaster = Optional.empty();
-
-    private List<NodeAddress> usedMasters = List.of();
 
     MigrationRun(
             MigrationFolder folder,
@@ -77,6 +69,7 @@ public final class MigrationRun implements Migration {
             Consumer<SwitchRecord> onSwitch) {
         this.onSwitch = onSwitch;
         this.folder = folder;
+        this.clients = new ClientRedirect(folder, progress);
         this.permission = permission;
         this.from = new WriteAccess(from, folder.record().from().name(), folder);
         this.to = new WriteAccess(to, folder.record().to().name(), folder);
@@ -91,9 +84,10 @@ public final class MigrationRun implements Migration {
                 Direction current = newDirection(startStreams());
                 // allow writes and run a pending redirect, because the last process may have died during a switch
                 retryTransient(from::openMasters);
-                noteMovedMaster(
+                clients.noteMovedMaster(
+                        from.side(),
                         from.side().movedMaster().filter(any -> folder.record().switches() > 0));
-                redirect();
+                clients.redirect(from, to, preview);
                 if (folder.record().switches() > 0) {
                     cleanUpAfterSwitch(current);
                 }
@@ -101,7 +95,7 @@ public final class MigrationRun implements Migration {
                     Objects.requireNonNull(direction).step();
                     permission.run();
                     switchIfDue(Objects.requireNonNull(direction));
-                    followMaster();
+                    clients.followMaster(from.side());
                     from.retryOpen();
                     to.watchFiles().forEach(progress::note);
                     // a server that returns after the switch is made read-only later
@@ -115,7 +109,7 @@ public final class MigrationRun implements Migration {
                     }
                 }
                 // a failover may have happened since the switch
-                noteMovedMaster(from.side().movedMaster());
+                clients.noteMovedMaster(from.side(), from.side().movedMaster());
             } finally {
                 Optional.ofNullable(direction).ifPresent(Direction::close);
                 to.leave().forEach(progress::note);
@@ -240,7 +234,7 @@ public final class MigrationRun implements Migration {
         WriteAccess left = from;
         from = to;
         to = left;
-        noteMovedMaster(moved);
+        clients.noteMovedMaster(from.side(), moved);
         accepted.removeAll(MigrationService.ACCEPTED_ONCE);
         preview = MigrationPreview.of(now.to(), now.from(), true);
         if (!hasWayBack) {
@@ -253,7 +247,7 @@ public final class MigrationRun implements Migration {
         try {
             retryTransient(from::openMasters);
             Pace.await(CONNECT_MILLIS, streams::isFollowing);
-            redirect();
+            clients.redirect(from, to, preview);
         } finally {
             pauseMillis = OptionalLong.of(change.millis());
             current.close();
@@ -264,32 +258,10 @@ public final class MigrationRun implements Migration {
         cleanUpAfterSwitch(next);
     }
 
-    /** Tells applications where to write after each failover on their side since the switch. */
-    private void followMaster() {
-        List<NodeAddress> masters = from.side().lastLayout().addresses();
-        if (!masters.isEmpty()
-                && !masters.equals(usedMasters)
-                && folder.record().switches() > 0) {
-            usedMasters = masters;
-            noteMovedMaster(from.side().movedMaster());
-        }
-    }
-
-    private void noteMovedMaster(Optional<String> master) {
-        if (master.isEmpty() && movedMaster.isPresent()) {
-            progress.withdraw(Set.of(Kind.MASTER_MOVED));
-        }
-        boolean isNew = !master.equals(movedMaster);
-        movedMaster = master;
-        master.filter(any -> isNew)
-                .ifPresent(address ->
-                        progress.note(Notice.of(Kind.MASTER_MOVED, from.side().name(), address)));
-    }
-
     /** Ends the migration with its switch, because the old side cannot follow. */
     private void finishWithoutWayBack(Direction current, Switch change, MigrationPreview before) {
         try {
-            redirect();
+            clients.redirect(from, to, preview);
         } finally {
             pauseMillis = OptionalLong.of(change.millis());
             current.close();
@@ -359,40 +331,6 @@ public final class MigrationRun implements Migration {
                 progress.waitsFor(Optional.of(e.notice()));
                 Pace.sleep(CONNECT_MILLIS);
             }
-        }
-    }
-
-    /** Runs the pending redirect command, if any. If the process dies before the record is saved, the command runs again. */
-    private void redirect() {
-        Optional<String> command = folder.record().redirect();
-        if (command.isEmpty()) {
-            return;
-        }
-        String masters = from.side().lastLayout().addresses().stream()
-                .map(NodeAddress::hostAndPort)
-                .collect(Collectors.joining(","));
-        try {
-            if (!command.get().isBlank()) {
-                SystemCommands.inShell(
-                        command.get(),
-                        Map.of(
-                                "CLUSTERARIUM_FROM",
-                                to.side().name(),
-                                "CLUSTERARIUM_TO",
-                                movedMaster.orElse(from.side().name()),
-                                "CLUSTERARIUM_MASTERS",
-                                masters),
-                        "");
-            }
-        } catch (IOException | InterruptedException e) {
-            throw new MigrationException(Kind.REDIRECT_FAILED, from.side().name(), String.valueOf(e.getMessage()));
-        } finally {
-            if (!to.closed().isEmpty()
-                    || !preview.to().writeStop().usesRights()
-                            && preview.to().refusedSwitch().isEmpty()) {
-                to.dismissClients(preview.to().has(Ability.PAUSE_WRITES)).forEach(progress::note);
-            }
-            folder.save(folder.record().redirecting(Optional.empty()));
         }
     }
 
