@@ -67,7 +67,7 @@ class FarWindowTest {
                     "the keys are counted",
                     60,
                     () -> !window.get(
-                            () -> window.window().staged().scanningKeys().get()));
+                            () -> window.window().staged().keyScan().running().get()));
             window.picture("far-staged");
             window.onFx(() -> window.window().operations().pace().set(new OperationPace(1_000)));
             window.click("operation-apply");

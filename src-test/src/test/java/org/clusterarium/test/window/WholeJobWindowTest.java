@@ -91,7 +91,7 @@ class WholeJobWindowTest {
         window.node("staged-count");
         await(
                 "the figures have arrived, which move the field",
-                () -> !window.window().staged().scanningKeys().get());
+                () -> !window.window().staged().keyScan().running().get());
         window.type("staged-count", "300");
         window.awaitText("staged-summary", "300 slots");
         window.picture("job-planned");

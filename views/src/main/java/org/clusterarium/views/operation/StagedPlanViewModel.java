@@ -11,13 +11,11 @@ import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.operation.Inspection;
@@ -30,8 +28,6 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.preview.MoveContents;
-import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -51,7 +47,6 @@ public final class StagedPlanViewModel {
     private static final int MAX_UNDONE = 100;
 
     private final MomentViewModel moment;
-    private final Executor windowThread;
     private final ReadOnlyObjectWrapper<Optional<StagedPlan>> staged = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Optional<StagingProblem>> problem =
             new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -63,14 +58,12 @@ public final class StagedPlanViewModel {
     private boolean isSurveyOutdated;
     private boolean isOnlyResized;
     private Optional<Runnable> afterResize = Optional.empty();
-    private final ReadOnlyBooleanWrapper scanningKeys = new ReadOnlyBooleanWrapper();
-    private final SurveyTracker keyScanTracker;
     private DeploymentSnapshot compared = DeploymentSnapshot.EMPTY;
     private DeploymentSnapshot atProblem = DeploymentSnapshot.EMPTY;
     private final LatestRequest surveyRequest;
     private final SurveyTracker surveyTracker;
     private final MethodChoice method;
-    private Supplier<List<Finding>> findings = List::of;
+    private final PreviewScan keyScan;
     private BiFunction<Plan, ClusterSurvey, Plan> replanner = (plan, seen) -> plan;
 
     /** The latest plan that no wizard has made, with its planner. */
@@ -90,10 +83,9 @@ public final class StagedPlanViewModel {
 
     public StagedPlanViewModel(MomentViewModel moment, Executor windowThread) {
         this.moment = moment;
-        this.windowThread = windowThread;
         surveyRequest = new LatestRequest(windowThread);
         surveyTracker = new SurveyTracker(windowThread);
-        keyScanTracker = new SurveyTracker(windowThread);
+        keyScan = new PreviewScan(moment, windowThread);
         method = new MethodChoice(moment, windowThread);
         staged.subscribe(shown -> method.follow(shown.map(StagedPlan::plan)));
         method.atomic().subscribe((before, after) -> previewAgain());
@@ -125,20 +117,9 @@ public final class StagedPlanViewModel {
         return surveyTracker.counts();
     }
 
-    /** Whether the keys that would move are being scanned. */
-    public ReadOnlyBooleanProperty scanningKeys() {
-        return scanningKeys.getReadOnlyProperty();
-    }
-
-    /** The progress of the key scan; {@code questions} counts keys. */
-    public ReadOnlyObjectProperty<SurveyProgress.Counts> keysSeen() {
-        return keyScanTracker.counts();
-    }
-
-    /** Stops the key scan; the plan stays, without the scan's results. */
-    public void stopKeyScan() {
-        keyScanTracker.cancel();
-        scanningKeys.set(false);
+    /** The scan of the keys that the staged plan would move. */
+    public PreviewScan keyScan() {
+        return keyScan;
     }
 
     /** Why the latest change could not be staged; empty if it was staged. */
@@ -240,7 +221,7 @@ public final class StagedPlanViewModel {
     /** Discards the staged plan and cancels the survey. A lab also ends the node that the plan would have added; the discard then cannot be undone. */
     public void clear() {
         stopSurvey();
-        stopKeyScan();
+        keyScan.stop();
         problem.set(Optional.empty());
         staged.get().ifPresent(discarded -> {
             pushUndo();
@@ -318,7 +299,7 @@ public final class StagedPlanViewModel {
         undoable.set(false);
         survey = Optional.empty();
         problem.set(Optional.empty());
-        stopKeyScan();
+        keyScan.stop();
         staged.set(Optional.empty());
     }
 
@@ -429,33 +410,11 @@ public final class StagedPlanViewModel {
 
     /** Scans the slots that move in the background. The preview is shown at once, and gets the results when they arrive. */
     private void scanKeys() {
-        stopKeyScan();
-        Optional<Plan> plan =
-                staged.get().filter(StagedPlan::needsLookAtServers).map(StagedPlan::plan);
-        Optional<Inspection> port = moment.inspection();
-        if (plan.isEmpty() || port.isEmpty()) {
-            return;
-        }
-        SurveyProgress scanProgress = keyScanTracker.begin();
-        scanningKeys.set(!plan.get().moves().isEmpty());
-        port.get()
-                .contents(plan.get(), method.method(), scanProgress)
-                .whenComplete((found, failure) -> windowThread.execute(() -> {
-                    if (scanProgress.isWanted()) {
-                        stopKeyScan();
-                        if (found != null) {
-                            MoveContents contents = found.withFindings(plan.get(), findings.get());
-                            staged.set(staged.get().map(one -> one.with(contents, moment.moveRates())));
-                        } else if (Failures.cause(failure) instanceof RefusedException refused) {
-                            showProblem(StagingProblem.of(StagingProblem.Kind.CANNOT_BEGIN, refused));
-                        }
-                    }
-                }));
-    }
-
-    /** Sets the source of the deployment's present findings, from which some risks follow. */
-    public void setFindings(Supplier<List<Finding>> source) {
-        findings = source;
+        keyScan.start(
+                staged.get().filter(StagedPlan::needsLookAtServers).map(StagedPlan::plan),
+                method.method(),
+                contents -> staged.set(staged.get().map(one -> one.with(contents, moment.moveRates()))),
+                refused -> showProblem(StagingProblem.of(StagingProblem.Kind.CANNOT_BEGIN, refused)));
     }
 
     private void pushUndo() {

@@ -67,8 +67,8 @@ final class StagedView extends VBox {
                 model.staged().staged().subscribe(value -> build()),
                 model.staged().surveying().subscribe(value -> build()),
                 model.staged().counts().subscribe(this::showSurveyProgress),
-                model.staged().scanningKeys().subscribe((before, after) -> build()),
-                model.staged().keysSeen().subscribe(this::showKeyProgress),
+                model.staged().keyScan().running().subscribe((before, after) -> build()),
+                model.staged().keyScan().keysSeen().subscribe(this::showKeyProgress),
                 folded.subscribe((before, after) -> build()),
                 model.staged().problem().map(any -> model.harms()).subscribe((before, after) -> build()),
                 model.starting().subscribe(value -> update()),
@@ -200,11 +200,11 @@ final class StagedView extends VBox {
         if (isSurveying) {
             pills.add(new Pill(words.get("staged.lookingAgain"), Tone.INFO));
         }
-        if (model.staged().scanningKeys().get()) {
+        if (model.staged().keyScan().running().get()) {
             keysSeen = new Pill("", Tone.INFO);
-            showKeyProgress(model.staged().keysSeen().get());
+            showKeyProgress(model.staged().keyScan().keysSeen().get());
             pills.add(keysSeen);
-            pills.add(context.button("staged.keys.stop", "", model.staged()::stopKeyScan));
+            pills.add(context.button("staged.keys.stop", "", model.staged().keyScan()::stop));
         }
         return pills;
     }

@@ -92,6 +92,7 @@ public final class WindowViewModel {
                         known.health().state(), moment.deployment().get().flatMap(fleet::outageSinceMicros))));
         operations
                 .staged()
+                .keyScan()
                 .setFindings(() -> health.verdict()
                         .get()
                         .map(verdict -> verdict.health().findings())

@@ -124,8 +124,9 @@ class StagedPlanViewModelTest {
     @Test
     void strayKeysAtTheTargetAreARisk() {
         SlotSet first = SlotSet.ofSlots(List.of(SOME.ranges().getFirst().first()));
-        staged.setFindings(
-                () -> List.of(new SlotFinding.StrayKeys(HOST02_6381, first.plus(SlotSet.ofSlots(List.of(16_000))), 7)));
+        staged.keyScan()
+                .setFindings(() -> List.of(
+                        new SlotFinding.StrayKeys(HOST02_6381, first.plus(SlotSet.ofSlots(List.of(16_000))), 7)));
 
         staged.stageSlots(SOME, HOST02_6381);
         assertThat(plan().preview().risks()).contains(new Risk.KeysInTheWay(HOST02_6381, first));
@@ -137,13 +138,13 @@ class StagedPlanViewModelTest {
     @Test
     void measuringTheKeysCanBeCancelledAndThePlanStays() {
         staged.stageSlots(SOME, HOST02_6381);
-        assertThat(staged.scanningKeys().get()).isFalse();
+        assertThat(staged.keyScan().running().get()).isFalse();
         port.hold();
         staged.stageSlots(SOME, HOST03_6381);
-        assertThat(staged.scanningKeys().get()).isTrue();
+        assertThat(staged.keyScan().running().get()).isTrue();
 
-        staged.stopKeyScan();
-        assertThat(staged.scanningKeys().get()).isFalse();
+        staged.keyScan().stop();
+        assertThat(staged.keyScan().running().get()).isFalse();
         assertThat(plan().plan().movedSlots()).isEqualTo(SOME);
         assertThat(plan().preview().keysSeen()).isFalse();
     }
@@ -318,7 +319,7 @@ class StagedPlanViewModelTest {
     @Test
     void aMoveInASplitBrainSaysThatItCannotStart() {
         SlotFinding split = new SlotFinding.SlotsClaimedTwice(List.of(HOST02_6381, HOST03_6381), SOME);
-        staged.setFindings(() -> List.of(split));
+        staged.keyScan().setFindings(() -> List.of(split));
 
         staged.stageSlots(SOME, HOST02_6381);
 
