@@ -71,8 +71,8 @@ class LessonRunTest extends LessonClaims {
         return window.moment().deployment().get().map(ExperimentDriver::latest).orElseThrow();
     }
 
-    private String waitingFor(Experiment experiment) {
-        return window.lesson().run(experiment).flatMap(ExperimentRun::waitsFor) + " in " + now().probe();
+    private Optional<?> lineOf(Experiment experiment) {
+        return window.lesson().run(experiment).flatMap(ExperimentRun::waitsFor);
     }
 
     @Override
@@ -94,7 +94,14 @@ class LessonRunTest extends LessonClaims {
                     window.lesson().begin(experiment);
                     return true;
                 });
-                Await.until(() -> get(() -> waitingFor(experiment)), () -> isDone(experiment));
+                // a deadline for each line, because the lines of a long experiment together can outlast one
+                while (!isDone(experiment)) {
+                    Optional<?> line = get(() -> lineOf(experiment));
+                    Await.until(
+                            () -> get(() -> lineOf(experiment) + " in " + now().probe()),
+                            () -> isDone(experiment)
+                                    || !get(() -> lineOf(experiment)).equals(line));
+                }
                 get(() -> {
                     note(
                             window.lesson().result(experiment).orElseThrow(),
