@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
@@ -54,6 +55,13 @@ public final class Monitor {
     private long sinceSurveyMicros;
     private long riskPauseMicros = TROUBLE_PAUSE_MICROS;
     private boolean hasSeenServers;
+    private boolean isOperating;
+
+    /** The last end of an operation that this monitor has noted, or that was there before it. */
+    private Optional<OperationEnd> notedEnd;
+
+    /** An operation that is resumed ends again, in another phase. */
+    private record OperationEnd(String id, OperationPhase phase) {}
 
     /** @param analysis runs the task that plans the repairs of a survey, which takes a while for hundreds of nodes */
     public Monitor(Deployment deployment, Consumer<Runnable> analysis) {
@@ -68,6 +76,7 @@ public final class Monitor {
         shared = deployment.surveys().orElseGet(SharedSurveys::new);
         // skip a finished survey: it may be a minute old
         followedRun = shared.latest().filter(run -> run.result().isDone());
+        notedEnd = latestEnd();
     }
 
     /** Returns the judge, which evaluates snapshots together with the latest survey. */
@@ -101,10 +110,9 @@ public final class Monitor {
         pending = Optional.empty();
         followedRun = shared.latest();
         brokenMoves.noteOperation(begun);
-        deployment
-                .operations()
-                .flatMap(Operations::current)
-                .map(OperationProgress::state)
+        isOperating = begun.isPresent();
+        notedEnd = latestEnd();
+        latestOperation()
                 .filter(state -> begun.isEmpty())
                 .ifPresent(state -> brokenMoves.noteEnd(
                         state,
@@ -123,6 +131,11 @@ public final class Monitor {
      */
     public boolean pulse(long elapsedMicros, DeploymentSnapshot now, HealthState state, boolean isAttended) {
         sinceSurveyMicros += elapsedMicros;
+        if (!isOperating && latestEnd().isPresent() && !latestEnd().equals(notedEnd)) {
+            // a short operation can begin and end between two pulses
+            forgetSurvey(latestOperation());
+            forgetSurvey(Optional.empty());
+        }
         brokenMoves.note(now, state);
         if (takeResult()) {
             return true;
@@ -137,6 +150,16 @@ public final class Monitor {
             start(now, brokenMoves.isCountDue(now));
         }
         return takeResult();
+    }
+
+    private Optional<OperationState> latestOperation() {
+        return deployment.operations().flatMap(Operations::current).map(OperationProgress::state);
+    }
+
+    private Optional<OperationEnd> latestEnd() {
+        return latestOperation()
+                .filter(state -> !state.isUnderWay())
+                .map(state -> new OperationEnd(state.operation().id(), state.phase()));
     }
 
     /** Begins a survey that also counts the keys of all slots. That takes one command for each slot, so it needs a user or a broken move. */

@@ -295,6 +295,26 @@ class HealthViewModelTest {
     }
 
     @Test
+    void anOperationThatBeginsAndEndsBetweenTwoPulsesIsNoticed() {
+        Monitor monitor = new Monitor(sample, Runnable::run);
+        DeploymentSnapshot now = sample.timeline().snapshotAt(SampleDeployment.START);
+        assertThat(monitor.pulse(FRAME, now, HealthState.HEALTHY, true))
+                .as("the first survey")
+                .isTrue();
+
+        port.start(SampleOperations.failoverTo(SampleDeployment.HOST01_6382), OperationPace.FULL);
+        port.finishSteps(
+                port.current().orElseThrow().state().operation().steps().size());
+
+        assertThat(monitor.pulse(FRAME, now, HealthState.HEALTHY, true))
+                .as("a survey of the result")
+                .isTrue();
+        assertThat(monitor.pulse(FRAME, now, HealthState.HEALTHY, true))
+                .as("only one")
+                .isFalse();
+    }
+
+    @Test
     void afterAPlanOnlyASurveyProvesHealthy() {
         port.start(SampleOperations.failoverTo(SampleDeployment.HOST01_6382), OperationPace.FULL);
         List<OperationState> running =
