@@ -34,7 +34,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version-file: .node-version
-      - name: micromamba, with which .ci/servers gets Redis 8.8 and src-test/windows its JDK
+      - name: micromamba, with which .ci/servers gets servers and src-test/windows its JDK
         uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

@@ -122,6 +122,15 @@ final class Sightings {
 
     /** The oldest answer on which the picture before relied; the start if the recording has no earlier picture. */
     private long earliest(TraceEvent event) {
+        if (event instanceof TraceEvent.Answering back && back.answers()) {
+            // a new connection can take any number of rounds on a busy machine, so only the silence bounds a return
+            return events.stream()
+                    .filter(other -> other.timeMicros() < back.timeMicros()
+                            && isSame(other, new TraceEvent.Answering(0, back.node(), false)))
+                    .mapToLong(TraceEvent::timeMicros)
+                    .max()
+                    .orElse(fromMicros);
+        }
         List<DeploymentSnapshot> before = rounds.stream()
                 .filter(round -> round.timeMicros() < event.timeMicros())
                 .toList();
