@@ -3,6 +3,7 @@ package org.clusterarium.app.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +11,8 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
@@ -27,6 +30,7 @@ import org.clusterarium.model.serverlog.LogReading;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +74,12 @@ class FailoverLogsTest {
         try (TestDeployment cluster = TestDeployment.cluster(version, 3, 3);
                 ClusterSession session = watch(cluster)) {
             Await.until("all are in sync", () -> isWhole(session.latest()));
+            if (version == TestServer.VALKEY_8) {
+                // Valkey 8.1.1 calls its own nodes.conf corrupted if a replica has another shard id there than its
+                // master
+                Await.until(
+                        "it has stored one id for each shard", () -> storedShardIds(cluster.server(number % 3)) == 3);
+            }
             long start = WallClock.micros();
             // a silence is dated back to its unanswered question, which must not be older than the start
             Await.until(
@@ -98,6 +108,19 @@ class FailoverLogsTest {
         }
         assertThat(seen.delaysMillis()).as("events in both").isNotEmpty();
         return differences;
+    }
+
+    private static long storedShardIds(RedisProcess server) {
+        try {
+            return Pattern.compile("shard-id=\\w+")
+                    .matcher(Files.readString(server.folder().resolve("nodes.conf")))
+                    .results()
+                    .map(MatchResult::group)
+                    .distinct()
+                    .count();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void failOver(TestDeployment cluster, ClusterSession session, int killed) {
