@@ -87,13 +87,23 @@ public final class CommandLogView extends VBox {
     private final class EntryCell extends ListCell<CommandLog.Entry> {
         private final Label time = Parts.fixedLabel("", "command-log-time");
         private final Label line = Parts.label("", "command-log-line");
-        private final Label outcome = Parts.label("", "command-log-outcome");
+        private final Label outcome = Parts.fixedLabel("", "command-log-outcome");
         private final HBox row;
 
         EntryCell() {
             line.setMinWidth(0);
+            line.setWrapText(true);
             row = Parts.row("command-log-row", time, line, Parts.gap(), outcome);
             setPrefWidth(0);
+        }
+
+        /** A long command wraps, and a cell does not tell its graphic how wide it may be. */
+        @Override
+        protected double computePrefHeight(double width) {
+            double room = (width > 0 ? width : getListView().getWidth()) - snappedLeftInset() - snappedRightInset();
+            return Math.max(
+                    super.computePrefHeight(width),
+                    isEmpty() ? 0 : snappedTopInset() + row.prefHeight(room) + snappedBottomInset());
         }
 
         @Override
