@@ -4,7 +4,7 @@ package org.clusterarium.app.engine.connect;
 public final class GatewayClosedException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
-    GatewayClosedException() {
+    public GatewayClosedException() {
         super("The gateway was closed");
     }
 }
