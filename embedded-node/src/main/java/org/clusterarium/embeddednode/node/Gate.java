@@ -70,9 +70,13 @@ final class Gate {
         if (refusal == null) {
             refusal = redirection(client, command, args);
         }
-        if (refusal == null && needsMemory(client, command) && kernel.memory.isOverLimit()) {
-            refusal = OUT_OF_MEMORY;
-        }
+        return refusal == null ? stateRefusal(client, command) : refusal;
+    }
+
+    /** The checks that follow the routing: whether the node, as it is now, can run a command that is its own to serve. */
+    @Nullable
+    String stateRefusal(Client client, Command command) {
+        String refusal = needsMemory(client, command) && kernel.memory.isOverLimit() ? OUT_OF_MEMORY : null;
         String persistenceError = refusal == null ? kernel.persistence().refusalOfWrites() : null;
         if (persistenceError != null && isRefusedAfterFailedSave(client, command)) {
             refusal = persistenceError;

@@ -61,6 +61,10 @@ public final class RedisNodeCore implements NodeCore {
         return kernel.effects();
     }
 
+    public Inspection inspection() {
+        return new Inspection(kernel);
+    }
+
     /** Whether an input is handled during a slow script. Clients get BUSY and other nodes get their PONG; timers, the master link and files wait. */
     static boolean isAdmittedWhileBusy(Input input) {
         return isBusInput(input)

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.clusterarium.embeddednode.config.ConfigException;
@@ -31,6 +32,7 @@ import org.clusterarium.embeddednode.data.command.IntrospectionCommands;
 import org.clusterarium.embeddednode.data.command.PubSubCommands;
 import org.clusterarium.embeddednode.protocol.sentinel.SentinelCore;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
+import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /** A Sentinel server: adds client handling and the few supported commands to a {@link SentinelCore}. */
@@ -80,6 +82,11 @@ public final class SentinelNode implements NodeCore {
      */
     public static NodeCore create(NodeBoot boot) throws ConfigException {
         return new SentinelNode(boot);
+    }
+
+    /** Where this Sentinel would send a client, for the oracle of a simulation; empty for an unknown name. */
+    public Optional<NodeAddress> masterAddress(String name) {
+        return sentinel.masterAddress(name);
     }
 
     /** The common server parts; a Sentinel needs no others. */

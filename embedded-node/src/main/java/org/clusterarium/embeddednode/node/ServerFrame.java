@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.Effect;
@@ -53,6 +54,17 @@ abstract class ServerFrame implements ServerEnvironment {
     void begin(long micros) {
         nowMicros = Math.max(nowMicros, micros);
         effects = new ArrayList<>();
+    }
+
+    /** Answers a question with the clock at a later time, and sets the clock back. */
+    <T> T asOf(long micros, Supplier<T> question) {
+        long before = nowMicros;
+        nowMicros = Math.max(before, micros);
+        try {
+            return question.get();
+        } finally {
+            nowMicros = before;
+        }
     }
 
     List<Effect> effects() {

@@ -65,6 +65,14 @@ final class NodeProcess {
         return paused;
     }
 
+    boolean canRun() {
+        return !ended && !paused && busyUntilMicros <= simulation.nowMicros();
+    }
+
+    NodeCore core() {
+        return core;
+    }
+
     Optional<NodeAddress> busPeer(long link) {
         return links.get(link) instanceof LinkEnd.Bus bus ? bus.peer() : Optional.empty();
     }
@@ -152,13 +160,16 @@ final class NodeProcess {
         for (int i = 0; i < effects.size() && !ended; i++) {
             if (busyUntilMicros > now) {
                 unfinished = List.copyOf(effects.subList(i, effects.size()));
-                return;
+                break;
             }
             Effect effect = effects.get(i);
             for (SimulationObserver observer : simulation.observers()) {
                 observer.effect(now, node, effect);
             }
             carryOut(effect);
+        }
+        for (SimulationObserver observer : simulation.observers()) {
+            observer.stepped(now, node);
         }
     }
 
@@ -333,10 +344,6 @@ final class NodeProcess {
     void resume() {
         paused = false;
         catchUp();
-    }
-
-    private boolean canRun() {
-        return !ended && !paused && busyUntilMicros <= simulation.nowMicros();
     }
 
     private void catchUp() {

@@ -2,6 +2,7 @@ package org.clusterarium.simulator.engine;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.clusterarium.embeddednode.core.NodeCore;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -51,6 +52,16 @@ public final class SimulatedNode {
             return ProcessState.KILLED;
         }
         return process.isPaused() ? ProcessState.PAUSED : ProcessState.RUNNING;
+    }
+
+    /** Whether its process would handle an input now: it is not killed or paused, and does not sleep or wait for its disk. */
+    public boolean canRun() {
+        return process != null && process.canRun();
+    }
+
+    /** The core of its process, to be inspected but never stepped; empty while it is killed. */
+    public Optional<NodeCore> core() {
+        return process == null ? Optional.empty() : Optional.of(process.core());
     }
 
     /** How often its process was started; 0 before the first start. */

@@ -267,6 +267,11 @@ public final class AccessControl implements AccessService {
         return !(client.user instanceof AclUser user) || user.denial(command, args) == null;
     }
 
+    /** Whether the user {@code default} may run this call. A denial is not recorded for ACL LOG. */
+    public boolean mayRunByDefault(Command command, byte[][] args) {
+        return defaultUser().mayDoEverything() || defaultUser().denial(command, args) == null;
+    }
+
     private static String context(boolean inTransaction) {
         return inTransaction ? "multi" : "toplevel";
     }

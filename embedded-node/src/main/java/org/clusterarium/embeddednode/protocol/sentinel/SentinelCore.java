@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.embeddednode.config.ConfigException;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.core.CommandSpec;
@@ -10,6 +11,7 @@ import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.core.LogLevel;
 import org.clusterarium.embeddednode.core.ServerEnvironment;
+import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * The Sentinel logic: monitors masters together with other Sentinels, and fails over to a replica when a master is down.
@@ -104,6 +106,13 @@ public final class SentinelCore {
     /** The names of the masters, for the ROLE reply. */
     public List<String> masterNames() {
         return List.copyOf(sentinel.state.masters.keySet());
+    }
+
+    /** Where SENTINEL GET-MASTER-ADDR-BY-NAME would send a client; empty for an unknown name. */
+    public Optional<NodeAddress> masterAddress(String name) {
+        return Optional.ofNullable(sentinel.state.masters.get(name))
+                .map(MonitoredMaster::currentAddress)
+                .map(address -> new NodeAddress(sentinel.state.settings.announcedHost(address), address.port(), 0));
     }
 
     /** The lines of the section {@code sentinel} of INFO. */
