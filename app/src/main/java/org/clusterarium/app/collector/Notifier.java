@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.SystemCommands;
 import org.clusterarium.app.engine.history.Http;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.storage.Json;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.health.Notifications;
 import org.clusterarium.views.words.IncidentWords;
@@ -68,7 +68,7 @@ public final class Notifier implements AutoCloseable {
     /** Sends a test notification on each channel, without retries. The result lists the failed deliveries. */
     public CompletionStage<List<String>> test(Notifications.Channels channels) {
         List<CompletableFuture<Optional<String>>> results =
-                deliver(Notification.test(WallClock.micros()), channels, List.of());
+                deliver(Notification.test(Time.REAL.nowMicros()), channels, List.of());
         return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
                 .thenApply(done ->
                         results.stream().flatMap(one -> one.join().stream()).toList());

@@ -23,7 +23,6 @@ import org.clusterarium.app.engine.history.ForeignHistory;
 import org.clusterarium.app.engine.monitor.fleet.Recorder;
 import org.clusterarium.app.engine.monitor.remote.ConnectionTester;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.operation.run.OperationService;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.session.Sessions;
@@ -31,6 +30,7 @@ import org.clusterarium.app.engine.storage.EventLog;
 import org.clusterarium.app.engine.storage.Keychain;
 import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.app.engine.storage.SettingsFile;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -152,7 +152,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
 
     /** Loads the last day of history. Done before connecting: many connections keep the processors busy for seconds, and a locked keychain delays them further. */
     private void loadLastDay(List<ConnectionSettings> wanted) {
-        long now = WallClock.micros();
+        long now = Time.REAL.nowMicros();
         Map<String, RecordedDay> days = new HashMap<>();
         try {
             for (ConnectionSettings one : wanted) {

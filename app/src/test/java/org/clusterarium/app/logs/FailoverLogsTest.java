@@ -20,7 +20,7 @@ import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.poll.ClusterSession;
 import org.clusterarium.app.engine.monitor.poll.PollPlan;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -80,7 +80,7 @@ class FailoverLogsTest {
                 Await.until(
                         "it has stored one id for each shard", () -> storedShardIds(cluster.server(number % 3)) == 3);
             }
-            long start = WallClock.micros();
+            long start = Time.REAL.nowMicros();
             // a silence is dated back to its unanswered question, which must not be older than the start
             Await.until(
                     "all were asked again",
@@ -163,7 +163,7 @@ class FailoverLogsTest {
                 new ClusterSession.Identity("test", DeploymentKind.REMOTE, Optional.empty(), new RecordedTimeline()),
                 new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, LIMITS),
                 PollPlan.of(cluster.addresses(), RHYTHM),
-                WallClock::micros,
+                Time.REAL,
                 () -> Surroundings.REMOTE);
         session.start();
         return session;

@@ -16,7 +16,7 @@ import org.clusterarium.app.engine.monitor.poll.ClusterSession;
 import org.clusterarium.app.engine.monitor.poll.PollPlan;
 import org.clusterarium.app.engine.monitor.poll.SentinelWatch;
 import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -125,9 +125,9 @@ class SentinelLogsTest {
         try (SentinelWatch sentinels = new SentinelWatch(
                         new SentinelWatch.Sources(addresses.subList(3, 6), Optional::empty),
                         gateway,
-                        new SentinelSurvey(gateway, gateway::routes, Optional.empty(), WallClock::micros),
+                        new SentinelSurvey(gateway, gateway::routes, Optional.empty(), Time.REAL),
                         gateway::routes,
-                        WallClock::micros,
+                        Time.REAL,
                         timeline::append,
                         () -> {});
                 ClusterSession session = new ClusterSession(
@@ -140,13 +140,13 @@ class SentinelLogsTest {
                                 reachable -> reachable,
                                 answers -> NodeObservation.inGroups(
                                         replication.assembleWithout(answers, List.of()), sentinels.latest())),
-                        WallClock::micros,
+                        Time.REAL,
                         () -> Surroundings.REMOTE)) {
             session.watchedBy(sentinels::latest);
             sentinels.start();
             session.start();
             Await.until("all know each other", () -> isWhole(session.latest()));
-            long start = WallClock.micros();
+            long start = Time.REAL.nowMicros();
             master.kill();
             Await.until("all Sentinels name the new master", () -> count(timeline, "+switch-master") == 3);
             master.startAgain();

@@ -13,6 +13,7 @@ import org.clusterarium.app.engine.monitor.poll.PollPlan;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
 import org.clusterarium.app.engine.monitor.poll.SentinelWatch;
 import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -44,9 +45,9 @@ final class RealLabWatch implements AutoCloseable {
                 .map(any -> new SentinelWatch(
                         new SentinelWatch.Sources(lab.sentinels(), Optional::empty),
                         gateway,
-                        new SentinelSurvey(gateway, () -> AddressMap.EMPTY, Optional.empty(), RealServerLab::nowMicros),
+                        new SentinelSurvey(gateway, () -> AddressMap.EMPTY, Optional.empty(), Time.REAL),
                         () -> AddressMap.EMPTY,
-                        RealServerLab::nowMicros,
+                        Time.REAL,
                         lab.timeline()::append,
                         () -> {}));
         ReplicationAssembler lens = new ReplicationAssembler();
@@ -60,7 +61,7 @@ final class RealLabWatch implements AutoCloseable {
                         reachable -> reachable,
                         answers -> NodeObservation.inGroups(
                                 lens.assembleWithout(MemberViews.withoutRemoved(answers), List.of()), told())),
-                RealServerLab::nowMicros,
+                Time.REAL,
                 () -> new Surroundings(List.of(), Map.of(), List.of(), Optional.empty(), probe.report()));
         session.watchedBy(this::told);
         WriteCheck check = new WriteCheck(probe::verify);

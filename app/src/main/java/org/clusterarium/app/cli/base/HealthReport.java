@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
@@ -85,7 +85,7 @@ public final class HealthReport {
                         && !places.contains(trouble.node().hostAndPort()))
                 .toList();
         Health.Circumstances circumstances =
-                Health.Circumstances.of(suppression, WallClock.micros(), !unexplained.isEmpty());
+                Health.Circumstances.of(suppression, Time.REAL.nowMicros(), !unexplained.isEmpty());
         return new HealthReport(Health.of(findings, circumstances), unexplained, words, servers);
     }
 

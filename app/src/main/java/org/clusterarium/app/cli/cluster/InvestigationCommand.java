@@ -12,9 +12,9 @@ import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.base.TableReport;
 import org.clusterarium.app.engine.monitor.survey.NodeInvestigator;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.investigate.ClientConnection;
@@ -128,7 +128,7 @@ public abstract class InvestigationCommand extends ServerCommand {
                     : byCommand ? Report.Arrangement.BY_COMMAND : Report.Arrangement.BY_TIME;
             long since = minutes == null
                     ? 0
-                    : TimeUnit.MICROSECONDS.toSeconds(WallClock.micros()) - TimeUnit.MINUTES.toSeconds(minutes);
+                    : TimeUnit.MICROSECONDS.toSeconds(Time.REAL.nowMicros()) - TimeUnit.MINUTES.toSeconds(minutes);
             return ask(arrangement, (reporter, nodes) -> reporter.slowLog(nodes, arguments, since));
         }
     }

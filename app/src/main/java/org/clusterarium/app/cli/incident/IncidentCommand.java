@@ -21,9 +21,9 @@ import org.clusterarium.app.collector.IncidentDocument;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.history.CollectorHistory;
 import org.clusterarium.app.engine.history.HistoryStore;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.operation.run.PastOperations;
 import org.clusterarium.app.engine.storage.AtomicFile;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.report.Report;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
@@ -92,7 +92,7 @@ public abstract class IncidentCommand extends BaseCommand {
             throw new IOException(
                     "Nothing is recorded of " + deployment.get() + ". There are: " + String.join(", ", names) + ".");
         }
-        long since = WallClock.micros() - TimeUnit.DAYS.toMicros(days);
+        long since = Time.REAL.nowMicros() - TimeUnit.DAYS.toMicros(days);
         List<Map.Entry<String, Incident>> found = new ArrayList<>();
         for (String name : deployment.map(List::of).orElse(names)) {
             Chronicle chronicle = Chronicle.read(history, name, since, Long.MAX_VALUE);
@@ -252,7 +252,7 @@ public abstract class IncidentCommand extends BaseCommand {
 
         /** Saves the report: as Markdown if the name of the file says so, otherwise as HTML. */
         private void save(Path file, History history, String deployment, Incident incident) throws IOException {
-            long nowMicros = WallClock.micros();
+            long nowMicros = Time.REAL.nowMicros();
             long end = Math.min(nowMicros, incident.endMicros().orElse(nowMicros) + MARGIN_MICROS);
             Period period =
                     new Period(incident.startMicros() - MARGIN_MICROS, Math.max(end, incident.startMicros() + 1));

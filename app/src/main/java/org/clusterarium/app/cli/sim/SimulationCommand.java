@@ -16,11 +16,11 @@ import org.clusterarium.app.cli.lab.LabArguments;
 import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.monitor.lab.RunCopy;
 import org.clusterarium.app.engine.monitor.lab.TwinMaker;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.storage.EditedText;
 import org.clusterarium.app.engine.storage.RecordingStore;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.launch.StoryEntry;
 import org.clusterarium.app.launch.WindowLauncher;
@@ -108,11 +108,13 @@ public abstract class SimulationCommand extends ServerCommand {
         ClusterSurvey survey = session.survey(Set.of());
         DeploymentSnapshot snapshot = SentinelViews.withSentinels(
                 SnapshotAssembler.assemble(
-                        DeploymentSnapshot.EMPTY, session.answers(), Surroundings.REMOTE, WallClock.micros()),
+                        DeploymentSnapshot.EMPTY, session.answers(), Surroundings.REMOTE, Time.REAL.nowMicros()),
                 session.sentinels().with(survey.picture().watching().reports().trials()),
                 ClusterTopology.EMPTY);
         return TwinMaker.of(
-                new HostResolver().mergeHosts(snapshot), survey.observation().configuration(), roundTrips(session));
+                new HostResolver(Time.REAL).mergeHosts(snapshot),
+                survey.observation().configuration(),
+                roundTrips(session));
     }
 
     private static LongStream roundTrips(Session session) {

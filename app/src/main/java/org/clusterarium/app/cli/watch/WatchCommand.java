@@ -28,10 +28,10 @@ import org.clusterarium.app.engine.history.CollectorHistory;
 import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
 import org.clusterarium.app.engine.monitor.fleet.Recorder;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.operation.run.OperationService;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Sessions;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -341,6 +341,6 @@ public final class WatchCommand extends ServerCommand {
     }
 
     private void printLine(String text) {
-        console.progress(words.dateAndTime(WallClock.micros()) + "  " + text.strip());
+        console.progress(words.dateAndTime(Time.REAL.nowMicros()) + "  " + text.strip());
     }
 }

@@ -4,6 +4,7 @@ import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,10 +14,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.observe.HostAliases;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -26,16 +25,13 @@ import org.clusterarium.model.topology.SentinelReports;
 
 /** Resolves the host names that servers announce, to find their {@link HostAliases}. A slow name server delays only the first call for a name. Thread-safe. */
 public final class HostResolver {
-    private static final long FIRST_WAIT_MILLIS = 500;
-
-    /** Platform threads, because a lookup would block the carrier of a virtual thread. */
-    private static final Executor THREADS = Executors.newCachedThreadPool(
-            Thread.ofPlatform().name("resolve").daemon().factory());
+    private static final Duration FIRST_WAIT = Duration.ofMillis(500);
 
     /** A name keeps its addresses when a lookup fails, because the name of a dead container often vanishes. */
     private final Map<String, List<String>> resolved = new ConcurrentHashMap<>();
 
     private final Map<String, CompletableFuture<Void>> lookups = new HashMap<>();
+    private final Time time;
     private final NameService service;
 
     /** Looks up the addresses of a name, and blocks. */
@@ -44,11 +40,12 @@ public final class HostResolver {
     }
 
     /** Uses the system's name service, whose answers the Java runtime caches. */
-    public HostResolver() {
-        this(InetAddress::getAllByName);
+    public HostResolver(Time time) {
+        this(time, InetAddress::getAllByName);
     }
 
-    HostResolver(NameService service) {
+    HostResolver(Time time, NameService service) {
+        this.time = time;
         this.service = service;
     }
 
@@ -56,7 +53,7 @@ public final class HostResolver {
      * Looks up the host name of an endpoint as other programs of this computer do. Never blocks; fails with {@link UnknownHostException}. Netty would ask a
      * name server by itself: on macOS not the one of a VPN, and in the Windows package a public one.
      */
-    static CompletableFuture<InetSocketAddress> resolved(InetSocketAddress endpoint) {
+    static CompletableFuture<InetSocketAddress> resolved(InetSocketAddress endpoint, Time time) {
         String host = endpoint.getHostString();
         if (!endpoint.isUnresolved() || NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
             return CompletableFuture.completedFuture(endpoint);
@@ -69,7 +66,7 @@ public final class HostResolver {
                         throw new CompletionException(unknown);
                     }
                 },
-                THREADS);
+                time::startNative);
     }
 
     /** Returns the snapshot with one host for each machine. */
@@ -106,12 +103,11 @@ public final class HostResolver {
         names.forEach(name -> lookups.compute(
                 name,
                 (same, last) -> last == null || last.isDone()
-                        ? CompletableFuture.runAsync(() -> lookUp(name), THREADS)
+                        ? CompletableFuture.runAsync(() -> lookUp(name), time::startNative)
                         : last));
         if (hasNewNames) {
-            CompletableFuture.allOf(lookups.values().toArray(CompletableFuture<?>[]::new))
-                    .completeOnTimeout(null, FIRST_WAIT_MILLIS, TimeUnit.MILLISECONDS)
-                    .join();
+            time.awaitAtMost(
+                    FIRST_WAIT, CompletableFuture.allOf(lookups.values().toArray(CompletableFuture<?>[]::new)));
         }
         resolved.keySet().retainAll(names);
         return Map.copyOf(resolved);

@@ -35,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -218,7 +219,7 @@ final class LettuceTransport implements Transport {
     private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connect(
             NodeAddress node, ExpectedServers.Search search) {
         return options.route(node)
-                .thenCompose(endpoint -> HostResolver.resolved(endpoint)
+                .thenCompose(endpoint -> HostResolver.resolved(endpoint, Time.REAL)
                         .orTimeout(2 * options.limits().connectTimeout().toMillis(), TimeUnit.MILLISECONDS))
                 .thenCompose(endpoint -> {
                     endpoints.put(node.hostAndPort(), endpoint);

@@ -39,7 +39,7 @@ import org.clusterarium.model.topology.Sighting;
  * The gateway to real servers. It uses lettuce for observing and {@link SocketTransport} for operations. It speaks RESP2, so that all server versions reply in the
  * same format. Stages complete on the threads of the connections.
  */
-public final class ServerGateway implements ClusterGateway, WorkGateway {
+public final class ServerGateway implements SessionGateway {
     private static final NodeCommand SYNC = NodeCommand.of("SYNC");
 
     /** Minimum timeout when restoring keys. A server needs seconds for a very large value, and with a shorter timeout every retry would fail. */
@@ -111,6 +111,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return options.servers();
     }
 
+    @Override
+    public boolean isBalanced(NodeAddress reachable) {
+        return servers().isBalanced(reachable);
+    }
+
     /** Sets the reply timeout of operations and of the command line. It is short during discovery, so that a hanging server is reported soon. */
     public void timeout(Duration timeout) {
         direct.timeout(timeout);
@@ -121,16 +126,17 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return mode;
     }
 
-    /** Sets the mode for all commands that are sent from now on. */
+    @Override
     public void switchTo(ConnectionMode newMode) {
         mode = newMode;
     }
 
+    @Override
     public AddressMap routes() {
         return routes;
     }
 
-    /** Sets the address map for future commands. Existing connections stay open. */
+    @Override
     public void routes(AddressMap newRoutes) {
         routes = newRoutes;
     }
@@ -188,7 +194,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
             throw new CommandRefusedException(command, mode);
         }
         options.listener().sendingAll(List.of(Exchange.poll(exchanges.nextNumber(), mode, server, command)));
-        return Optional.of(Subscription.begin(options, server, command, onMessage));
+        return Optional.of(SocketSubscription.begin(options, server, command, onMessage));
     }
 
     @Override
@@ -214,18 +220,17 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         return new View(CommandPolicy::permitsStep, false, direct);
     }
 
-    /** The gateway for viewing or changing single keys. It does not use lettuce, which would intercept the replies within a transaction. */
+    /** {@inheritDoc} It does not use lettuce, which would intercept the replies within a transaction. */
+    @Override
     public ClusterGateway onKeys() {
         return new View(CommandPolicy::permitsOnKey, false, direct);
     }
 
     /**
-     * The gateway for a command that a person typed; {@link Verdict} decides whether it may be sent. It has a connection of its own at each node, so that it
-     * delays nothing else. Logs keep the size of its reply, not the reply.
-     *
-     * @param traits of a command, as the server's own table gives them
-     * @return closing it ends the command, and nothing else
+     * {@inheritDoc} {@link Verdict} decides whether it may be sent. It has a connection of its own at each node, so that it delays nothing else. Logs keep the size
+     * of its reply, not the reply.
      */
+    @Override
     public ClusterGateway typed(Function<NodeCommand, Set<String>> traits) {
         return new TypedView(traits, new SingleUseTransport(options, typedCommandTimeout));
     }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -55,7 +56,7 @@ final class KeyScan {
         NodeReply names =
                 ask(master, NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, Math.min(SCAN_COUNT, search.most())));
         List<byte[]> keys = required(master, names).texts();
-        list(keys, master, RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE), keys.size());
+        list(keys, master, RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE, Time.REAL), keys.size());
     }
 
     /** Reports keys to the listener until it has enough. The remaining keys are not queried. */
@@ -107,8 +108,8 @@ final class KeyScan {
     }
 
     private void scanMaster(NodeAddress master) {
-        RequestPace pace = RequestPace.of(search.perSecond(), 1);
-        RequestPace describing = RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE);
+        RequestPace pace = RequestPace.of(search.perSecond(), 1, Time.REAL);
+        RequestPace describing = RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE, Time.REAL);
         String cursor = "0";
         do {
             pace.await(1);

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.SystemCommands;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.Migration;
@@ -203,7 +203,7 @@ public final class MigrationRun implements Migration {
     private void recordSwitch(long beganMicros) {
         onSwitch.accept(new SwitchRecord(
                 beganMicros,
-                WallClock.micros(),
+                Time.REAL.nowMicros(),
                 from.side().name() + " → " + to.side().name(),
                 Stream.concat(from.side().nodes().stream(), to.side().nodes().stream())
                         .toList()));
@@ -226,7 +226,7 @@ public final class MigrationRun implements Migration {
         boolean hasWayBack = now.from().writeStop().usesRights();
         // before the pause, because a dead seed takes seconds to ask
         Optional<String> moved = to.side().movedMaster();
-        long beganMicros = WallClock.micros();
+        long beganMicros = Time.REAL.nowMicros();
         change.run(wanted.redirect, hasWayBack && now.to().refusedReplication().isEmpty(), wanted.accepted);
         recordSwitch(beganMicros);
         reportSwitchChecks(current, now);

@@ -22,6 +22,7 @@ import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries;
 import org.clusterarium.app.engine.monitor.survey.Survey;
 import org.clusterarium.app.engine.operation.verify.RefusedCommands;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SeedText;
@@ -140,7 +141,7 @@ public final class Side {
             // report no master while no Sentinel answers: they may have promoted a replica behind a partition
             return new Layout(false, List.of(), lastLayout.servers());
         }
-        List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.forPolling(), gateway.routes())
+        List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.forPolling(), gateway.routes(), Time.REAL)
                 .of(watched.map(SentinelView::reachable).orElse(List.copyOf(knownServers))));
         if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
             answers.removeAll(MemberViews.foreignAnswers(answers));
@@ -225,7 +226,7 @@ public final class Side {
                 .toList();
         List<String> masters =
                 new ArrayList<>(List.of(layout.addresses().getFirst().hostAndPort()));
-        NodeQueries.each(unlisted, server -> gateway.forPolling().send(server, NodeCommand.of("INFO")))
+        NodeQueries.each(Time.REAL, unlisted, server -> gateway.forPolling().send(server, NodeCommand.of("INFO")))
                 .forEach((server, reply) -> {
                     InfoReply info = InfoReply.of(reply);
                     // the run id reveals another name of the same master
@@ -251,7 +252,10 @@ public final class Side {
                 .map(NodeObservation::address)
                 .toList();
         Map<NodeAddress, String> runIds = new HashMap<>();
-        NodeQueries.each(masters, master -> gateway.forPolling().send(master, NodeCommand.of("INFO", "server")))
+        NodeQueries.each(
+                        Time.REAL,
+                        masters,
+                        master -> gateway.forPolling().send(master, NodeCommand.of("INFO", "server")))
                 .forEach((master, reply) -> {
                     if (reply instanceof NodeReply.Text) {
                         // if a service hides the run id, the address identifies the server
@@ -378,7 +382,10 @@ public final class Side {
     }
 
     private List<String> seedRoles() {
-        return NodeQueries.each(seeds, seed -> gateway.forPolling().send(seed, NodeCommand.of("INFO", "replication")))
+        return NodeQueries.each(
+                        Time.REAL,
+                        seeds,
+                        seed -> gateway.forPolling().send(seed, NodeCommand.of("INFO", "replication")))
                 .values()
                 .stream()
                 .filter(NodeReply::answered)

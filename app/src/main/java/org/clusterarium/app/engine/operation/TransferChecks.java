@@ -10,6 +10,7 @@ import org.clusterarium.app.engine.monitor.survey.KeyFormat;
 import org.clusterarium.app.engine.monitor.survey.MasterProbes;
 import org.clusterarium.app.engine.operation.NodeRoutes.PeerPorts;
 import org.clusterarium.app.engine.operation.ServerCapabilities.Route;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -121,7 +122,8 @@ final class TransferChecks {
                 .filter(ClusterNode::isMaster)
                 .flatMap(node -> servers.of(target)
                         .version()
-                        .map(version -> MasterProbes.hiddenKeys(gateway, addresses.addressOf(target), node, version)))
+                        .map(version -> MasterProbes.hiddenKeys(
+                                gateway, Time.REAL, addresses.addressOf(target), node, version)))
                 .orElse(0L);
         if (hidden > 0) {
             throw new RefusedException(PlanObstacle.KEYS_HIDDEN, target, hidden);

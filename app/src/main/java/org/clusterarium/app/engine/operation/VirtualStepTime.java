@@ -1,14 +1,19 @@
 package org.clusterarium.app.engine.operation;
 
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import org.clusterarium.app.engine.operation.OperationContext.StepTime;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.simulator.virtual.VirtualLab;
 
 /** The time of a simulation for the steps of an operation. It passes only while the runner waits. For one thread at a time. */
-public final class VirtualStepTime implements StepTime {
+public final class VirtualStepTime implements Time {
     /** Longer than the timeout of any step, in microseconds. */
     private static final long MAX_WAIT_MICROS = 1_000_000_000;
 
@@ -37,23 +42,48 @@ public final class VirtualStepTime implements StepTime {
     }
 
     @Override
-    public void after(long nanos, Runnable task) {
-        at(nanos / NANOS_PER_MICRO, task);
+    public long nowMicros() {
+        return lab.nowMicros();
     }
 
     @Override
-    public <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer, T otherwise) {
-        after(millis * NANOS_PER_MICRO * NANOS_PER_MICRO, () -> answer.complete(otherwise));
-        return answer;
+    public void after(Duration pause, Runnable task) {
+        at(TimeUnit.MICROSECONDS.convert(pause), task);
+    }
+
+    /** There is only one thread, so the work has ended when this returns. */
+    @Override
+    public Task start(String name, Runnable blockingWork) {
+        blockingWork.run();
+        return Task.NONE;
     }
 
     @Override
-    public Runnable next(BlockingQueue<Runnable> inbox) {
+    public <T> T await(CompletionStage<T> reply) {
+        CompletableFuture<T> result = reply.toCompletableFuture();
+        runUntil(result::isDone);
+        return result.join();
+    }
+
+    @Override
+    public <T> T next(BlockingQueue<T> inbox) {
+        runUntil(() -> !inbox.isEmpty());
+        return inbox.remove();
+    }
+
+    @Override
+    public <T> Optional<T> poll(BlockingQueue<T> inbox, Duration limit) {
+        CompletableFuture<Boolean> over = within(limit, new CompletableFuture<>(), true);
+        runUntil(() -> over.isDone() || !inbox.isEmpty());
+        return Optional.ofNullable(inbox.poll());
+    }
+
+    private void runUntil(BooleanSupplier condition) {
         long deadline = lab.nowMicros() + MAX_WAIT_MICROS;
-        while (inbox.isEmpty()) {
+        while (!condition.getAsBoolean()) {
             Alarm first = alarms.peek();
             long until = first == null ? deadline : Math.min(deadline, first.atMicros());
-            lab.tryRunUntil(unused -> !inbox.isEmpty(), Math.max(0, until - lab.nowMicros()));
+            lab.tryRunUntil(unused -> condition.getAsBoolean(), Math.max(0, until - lab.nowMicros()));
             // finish all events of this instant before any outside input, as a replay does
             lab.runFor(0);
             while (first != null && first.atMicros() <= lab.nowMicros()) {
@@ -64,6 +94,5 @@ public final class VirtualStepTime implements StepTime {
                 throw new IllegalStateException("The operation stands still");
             }
         }
-        return inbox.remove();
     }
 }

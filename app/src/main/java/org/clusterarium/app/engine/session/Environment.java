@@ -25,6 +25,7 @@ import org.clusterarium.app.engine.storage.Keychain;
 import org.clusterarium.app.engine.storage.KnownServers;
 import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.app.engine.storage.SettingsFile;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
@@ -113,7 +114,7 @@ public record Environment(
     public void dropSeed(NodeAddress removed, List<NodeAddress> remaining, SshSettings ssh) throws IOException {
         BiPredicate<NodeAddress, NodeAddress> leadsTo = ssh.enabled()
                 ? (seed, server) -> seed.hostAndPort().equals(server.hostAndPort())
-                : new HostResolver()::leadsTo;
+                : new HostResolver(Time.REAL)::leadsTo;
         // the name of a service has the addresses of several servers, and stays useful
         Predicate<NodeAddress> isRemoved =
                 seed -> leadsTo.test(seed, removed) && remaining.stream().noneMatch(other -> leadsTo.test(seed, other));

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.NodeSecret;
@@ -17,11 +16,11 @@ import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
 import org.clusterarium.app.engine.monitor.survey.Survey;
 import org.clusterarium.app.engine.monitor.survey.Survey.MappedSurvey;
 import org.clusterarium.app.engine.monitor.survey.Survey.ReaderContext;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.run.StoredFactsReader;
 import org.clusterarium.app.engine.operation.run.StoredFactsReader.AbsentReplicas;
 import org.clusterarium.app.engine.storage.KnownServers;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
@@ -97,7 +96,7 @@ public record Session(
 
     /** Asks those nodes once more that have answered. Unlike {@link #refresh}, it does not wait for a silent node again. */
     public Session refreshAnswering() {
-        List<NodeObservation> observations = new Survey(gateway.forPolling(), gateway.routes())
+        List<NodeObservation> observations = new Survey(gateway.forPolling(), gateway.routes(), Time.REAL)
                 .without(troubles.stream()
                         .map(Trouble::node)
                         .filter(node -> !addresses().contains(node))
@@ -126,7 +125,7 @@ public record Session(
     /** Surveys these nodes, and records errors for those that no longer answer. */
     private Session of(List<NodeAddress> nodes) {
         List<NodeObservation> observations =
-                new Survey(gateway.forPolling(), gateway.routes()).of(nodes, watching.known());
+                new Survey(gateway.forPolling(), gateway.routes(), Time.REAL).of(nodes, watching.known());
         MappedSurvey survey = new MappedSurvey(observations, gateway.routes(), AddressMap.EMPTY);
         return new Session(
                 gateway, secrets, observations, survey.missed(troublesNow.get(), nodes), troublesNow, watching);
@@ -154,17 +153,17 @@ public record Session(
 
     /** Asks the same nodes for their configuration, and for what their slots hold. */
     public ClusterSurvey survey(Set<Measure> measures) {
-        LongSupplier now = WallClock::micros;
+
         if (answers.isEmpty() && !views().isEmpty()) {
             return new ClusterSurvey(
-                            now.getAsLong(),
+                            Time.REAL.nowMicros(),
                             ClusterObservation.of(views()),
                             ClusterPicture.of(MergedView.of(views())),
                             SlotHoldings.NONE,
                             troubles)
                     .with(sentinels());
         }
-        return new Inspector(gateway.forPolling(), gateway.routes(), now)
+        return new Inspector(gateway.forPolling(), gateway.routes(), Time.REAL)
                 .watchedBy(sentinels())
                 .of(answers, Map.of(), measures);
     }
@@ -263,8 +262,8 @@ public record Session(
     }
 
     private Optional<NodeId> idAt(String text) {
-        NodeReader reader =
-                new NodeReader(gateway.forPolling(), WallClock::micros, new ReaderContext(gateway.routes()::announced));
+        NodeReader reader = new NodeReader(
+                gateway.forPolling(), Time.REAL::nowMicros, new ReaderContext(gateway.routes()::announced));
         return address(text)
                 .flatMap(address -> reader.read(address, Optional.empty())
                         .toCompletableFuture()
@@ -307,7 +306,7 @@ public record Session(
 
         private SentinelSurvey survey() {
             if (survey == null) {
-                survey = new SentinelSurvey(gateway, gateway::routes, login, WallClock::micros);
+                survey = new SentinelSurvey(gateway, gateway::routes, login, Time.REAL);
             }
             return survey;
         }

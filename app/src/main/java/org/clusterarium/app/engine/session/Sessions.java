@@ -25,7 +25,7 @@ import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
 import org.clusterarium.app.engine.monitor.survey.Survey.MappedSurvey;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -71,7 +71,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             guard.requireForSeeds();
         }
         AuditLog audit = environment.audit(settings);
-        NodeTroubles troubles = new NodeTroubles(WallClock::micros);
+        NodeTroubles troubles = new NodeTroubles(Time.REAL::nowMicros);
         SecretSupplier secrets = environment.secrets(request, settings);
         ServerGateway gateway = ServerGateway.forCommandLine(
                 gatewayOptions(settings, options, secrets, environment.tunnel(settings), audit, troubles));
@@ -142,8 +142,8 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
     }
 
     private static List<NodeAddress> reachable(ServerGateway gateway, List<NodeAddress> servers) {
-        Map<NodeAddress, NodeReply> replies =
-                NodeQueries.each(servers, server -> gateway.forPolling().send(server, NodeCommand.of("PING")));
+        Map<NodeAddress, NodeReply> replies = NodeQueries.each(
+                Time.REAL, servers, server -> gateway.forPolling().send(server, NodeCommand.of("PING")));
         return servers.stream()
                 .filter(server -> replies.getOrDefault(server, NodeReply.Unreachable.CLOSED)
                         .answered())
@@ -174,8 +174,8 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             Tunnel tunnel,
             AuditLog audit,
             Optional<SessionWork.Maker> worker) {
-        RecentCommands log = new RecentCommands(WallClock::micros, cliOptions(settings));
-        NodeTroubles troubles = new NodeTroubles(WallClock::micros);
+        RecentCommands log = new RecentCommands(Time.REAL::nowMicros, cliOptions(settings));
+        NodeTroubles troubles = new NodeTroubles(Time.REAL::nowMicros);
         ServerGateway gateway =
                 new ServerGateway(gatewayOptions(settings, Options.WATCH, secrets, tunnel, audit, log, troubles));
         gateway.trustOnly(settings.seeds(), settings.lastKnown());
@@ -184,7 +184,8 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
                 gateway,
                 new RemoteSession.Logins(secrets, sentinels),
                 new RemoteSession.GatewayListeners(troubles, log, audit::beforeOperating),
-                worker);
+                worker,
+                Time.REAL);
         session.start();
         return session;
     }

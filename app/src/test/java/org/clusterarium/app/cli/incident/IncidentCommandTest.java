@@ -14,8 +14,8 @@ import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 import org.clusterarium.app.engine.history.HistoryStore;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.storage.RecordingStore;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
@@ -47,7 +47,7 @@ class IncidentCommandTest {
 
     @Test
     void aRecordedIncidentIsSavedAsAReportOnceTheNamesAreDecided() throws IOException {
-        long start = WallClock.micros() - 60_000_000;
+        long start = Time.REAL.nowMicros() - 60_000_000;
         NodeId master = new NodeId("a".repeat(NodeId.LENGTH));
         try (HistoryStore store =
                 new HistoryStore(folder.resolve("settings/state/history/history.sqlite"), Clock.systemUTC())) {

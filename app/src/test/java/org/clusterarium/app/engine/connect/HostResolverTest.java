@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class HostResolverTest {
 
     @Test
     void anIpv6AddressIsWrittenAsServersAnnounceIt() {
-        HostResolver resolver = new HostResolver(name -> at("2001:db8:0:0:0:0:0:1"));
+        HostResolver resolver = new HostResolver(Time.REAL, name -> at("2001:db8:0:0:0:0:0:1"));
 
         Await.until(
                 "the name is resolved",
@@ -32,7 +33,7 @@ class HostResolverTest {
     @Test
     void aNameThatVanishesKeepsItsMachine() {
         AtomicInteger lookups = new AtomicInteger();
-        HostResolver resolver = new HostResolver(name -> {
+        HostResolver resolver = new HostResolver(Time.REAL, name -> {
             if (lookups.incrementAndGet() > 1) {
                 throw new UnknownHostException(name);
             }
@@ -50,7 +51,7 @@ class HostResolverTest {
     @Test
     void aNameServerThatHangsDoesNotStopThePolls() {
         CompletableFuture<InetAddress[]> answer = new CompletableFuture<>();
-        HostResolver resolver = new HostResolver(name -> answer.join());
+        HostResolver resolver = new HostResolver(Time.REAL, name -> answer.join());
 
         assertThat(resolver.aliases(MEMBERS).ipByName()).isEmpty();
 
@@ -62,7 +63,7 @@ class HostResolverTest {
 
     @Test
     void aNameLeadsOnlyToItsOwnMachineAndPort() {
-        HostResolver resolver = new HostResolver(name -> at(name.equals("db1") ? "10.0.0.1" : name));
+        HostResolver resolver = new HostResolver(Time.REAL, name -> at(name.equals("db1") ? "10.0.0.1" : name));
         NodeAddress named = MEMBERS.getFirst();
 
         Await.until("the name is resolved", () -> resolver.leadsTo(named, NodeAddress.of("10.0.0.1", 6379)));

@@ -24,7 +24,7 @@ import org.clusterarium.app.collector.CollectorServer;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.SshTunnel;
 import org.clusterarium.app.engine.connect.SshTunnelTest;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ForeignHistoryTest {
     private static final long MINUTE = 60_000_000;
     private static final long HOUR = 60 * MINUTE;
-    private static final long START = (WallClock.micros() / HOUR - 6) * HOUR;
+    private static final long START = (Time.REAL.nowMicros() / HOUR - 6) * HOUR;
     private static final ClusterNode FIRST = node("a", "10.0.0.1");
     private static final ClusterNode SECOND = node("b", "10.0.0.2");
     private static final Incident INCIDENT = new Incident(

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.health.DeploymentStatus;
@@ -31,7 +31,8 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     private final Function<String, AlarmSuppression> suppressions;
     private final List<Consumer<DeploymentStatus>> listeners = new CopyOnWriteArrayList<>();
     private final boolean asksForPasswords;
-    private final Thread thread;
+    private final Time time;
+    private final Time.Task task;
     private volatile Map<Deployment, WatchedDeployment> watched = Map.of();
     private volatile boolean isClosed;
 
@@ -45,9 +46,15 @@ public final class FleetWatch implements Fleet, AutoCloseable {
      *     that cannot log in must raise an alarm
      */
     public FleetWatch(Function<String, AlarmSuppression> suppressions, boolean asksForPasswords) {
+        this(suppressions, asksForPasswords, Time.REAL);
+    }
+
+    /** @param time sets the pace of the evaluations; each deployment has its own clock besides */
+    public FleetWatch(Function<String, AlarmSuppression> suppressions, boolean asksForPasswords, Time time) {
         this.suppressions = suppressions;
+        this.time = time;
         this.asksForPasswords = asksForPasswords;
-        thread = Thread.ofVirtual().name("fleet").start(this::run);
+        task = time.start("fleet", this::run);
     }
 
     /** Watches these deployments from now on, and no others. Recordings are not live and are left out. */
@@ -56,7 +63,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         for (Deployment one : all) {
             if (one.kind() != DeploymentKind.RECORDING) {
                 WatchedDeployment known = watched.get(one);
-                next.put(one, known == null ? new WatchedDeployment(one, asksForPasswords) : known);
+                next.put(one, known == null ? new WatchedDeployment(one, asksForPasswords, time) : known);
             }
         }
         watched = next;
@@ -84,7 +91,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
 
     /** False after an error such as a lack of memory has ended the evaluation. The statuses then never change again. */
     public boolean isRunning() {
-        return thread.isAlive();
+        return task.isRunning();
     }
 
     private void run() {
@@ -92,11 +99,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
         while (!isClosed) {
             watched.values().forEach(this::evaluate);
             heap.consider();
-            try {
-                Thread.sleep(PACE);
-            } catch (InterruptedException e) {
-                isClosed = true;
-            }
+            time.pause(PACE);
         }
     }
 
@@ -115,38 +118,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        thread.interrupt();
-        try {
-            thread.join(Duration.ofSeconds(2));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /**
-     * Keeps the heap of a long-running process small. The serial collector of JDK 25 lets the old generation grow towards the maximum heap size before it collects
-     * there. With eight deployments, 360 MB were in use after a quarter of an hour, and only 67 MB of them were live.
-     */
-    static final class HeapTrimmer {
-        private static final long MIN_GROWTH_BYTES = 32 << 20;
-        /** Minimum time between collections, because each one freezes the window for a moment. */
-        private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-        private long aliveBytes;
-        private long trimmedNanos = System.nanoTime();
-
-        /** Collects all garbage if the heap has grown by half since the last time. */
-        void consider() {
-            if (System.nanoTime() - trimmedNanos >= PAUSE_NANOS
-                    && usedBytes() - aliveBytes >= Math.max(MIN_GROWTH_BYTES, aliveBytes / 2)) {
-                System.gc();
-                aliveBytes = usedBytes();
-                trimmedNanos = System.nanoTime();
-            }
-        }
-
-        private static long usedBytes() {
-            return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-        }
+        task.interrupt();
+        task.awaitEnd(Duration.ofSeconds(2));
     }
 }

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.clusterarium.app.engine.history.HistoryStore;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.operation.run.PastOperations;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.history.History;
 import org.slf4j.Logger;
@@ -98,7 +98,7 @@ public final class Recorder implements AutoCloseable {
         boolean hasFailed = false;
         for (DeploymentRecorder recorder : recorders.values()) {
             try {
-                recorder.write(WallClock.micros());
+                recorder.write(Time.REAL.nowMicros());
             } catch (IOException | RuntimeException e) {
                 if (!hasComplained) {
                     complain.accept(Objects.requireNonNullElse(e.getMessage(), e.toString()));

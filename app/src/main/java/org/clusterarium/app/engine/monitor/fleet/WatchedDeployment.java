@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
@@ -40,7 +41,8 @@ final class WatchedDeployment {
     /** A longer pause between two evaluations means that the program did not run. */
     private static final long MIN_SLEEP_MICROS = 5_000_000;
 
-    private final long openedNanos = System.nanoTime();
+    private final long openedNanos;
+    private final Time time;
     private final Deployment deployment;
     private final Monitor monitor;
     private final Latencies latencies = new Latencies();
@@ -52,7 +54,7 @@ final class WatchedDeployment {
     private DeploymentSnapshot lastTracked = DeploymentSnapshot.EMPTY;
     private DeploymentSnapshot lastJudged = DeploymentSnapshot.EMPTY;
     private long judgedMicros;
-    private long pulsedMicros = TimeUnit.NANOSECONDS.toMicros(openedNanos);
+    private long pulsedMicros;
     private OptionalLong evaluatedMicros = OptionalLong.empty();
     private boolean isOperating;
 
@@ -63,10 +65,13 @@ final class WatchedDeployment {
     private volatile Optional<DeploymentStatus> status = Optional.empty();
 
     /** @param asksForPasswords whether the time until the first login is no incident */
-    WatchedDeployment(Deployment deployment, boolean asksForPasswords) {
+    WatchedDeployment(Deployment deployment, boolean asksForPasswords, Time time) {
         this.deployment = deployment;
+        this.time = time;
+        openedNanos = time.nanoTime();
+        pulsedMicros = TimeUnit.NANOSECONDS.toMicros(openedNanos);
         mayAwaitPassword = asksForPasswords;
-        monitor = new Monitor(deployment, Thread::startVirtualThread);
+        monitor = new Monitor(deployment, analysis -> time.start("survey-analysis", analysis));
         recordedAtStart = read(history -> RecordedDay.read(history, name(), deployment.nowMicros()));
     }
 
@@ -97,7 +102,7 @@ final class WatchedDeployment {
         if (now == DeploymentSnapshot.EMPTY) {
             return Optional.empty();
         }
-        long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime());
+        long micros = TimeUnit.NANOSECONDS.toMicros(time.nanoTime());
         // a lab has another name after a change of its nodes, or of the language
         boolean hasChanged =
                 status.filter(before -> !before.name().equals(name())).isPresent();
@@ -224,8 +229,7 @@ final class WatchedDeployment {
                         return RecordedDay.NONE;
                     }
                 },
-                // SQLite would pin the carrier of a virtual thread, and so delay the polls
-                Thread.ofPlatform().daemon().name("history-reader")::start);
+                time::startNative);
     }
 
     /** Whether the first survey is still pending. Servers behind Sentinels are found a few polls later, and servers that were down may answer much later. */
@@ -235,7 +239,7 @@ final class WatchedDeployment {
                     && deployment
                             .remote()
                             .filter(remote ->
-                                    remote.troubles().isEmpty() || System.nanoTime() - openedNanos < SEARCH_NANOS)
+                                    remote.troubles().isEmpty() || time.nanoTime() - openedNanos < SEARCH_NANOS)
                             .isPresent();
         }
         return !monitor.hasSeenServers() && monitor.isSurveying() && Monitor.isAnswering(now);

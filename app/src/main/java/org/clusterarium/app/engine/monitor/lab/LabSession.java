@@ -21,6 +21,7 @@ import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.app.engine.monitor.poll.SessionConsole;
 import org.clusterarium.app.engine.monitor.poll.SessionWork;
 import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -66,6 +67,7 @@ public final class LabSession implements AutoCloseable {
         List<NodeAddress> sentinels =
                 lab.sentinels().stream().map(LabNode::address).toList();
         SecretSupplier secrets = node -> options.password().map(text -> NodeSecret.of("", text.toCharArray()));
+        Time time = Time.realWith(lab::nowMicros);
         RecentCommands log = new RecentCommands(lab::nowMicros, "");
         ServerGateway gateway = gateway(lab, secrets, log);
         this.watch = options.isCluster()
@@ -73,9 +75,9 @@ public final class LabSession implements AutoCloseable {
                 : Optional.of(new SentinelWatch(
                         new SentinelWatch.Sources(sentinels, Optional::empty),
                         gateway,
-                        new SentinelSurvey(gateway, () -> AddressMap.EMPTY, Optional.empty(), lab::nowMicros),
+                        new SentinelSurvey(gateway, () -> AddressMap.EMPTY, Optional.empty(), time),
                         () -> AddressMap.EMPTY,
-                        lab::nowMicros,
+                        time,
                         lab.timeline()::append,
                         this::refresh));
         this.probe = startProbe(options, sentinels);
@@ -90,7 +92,7 @@ public final class LabSession implements AutoCloseable {
                         reachable -> reachable,
                         answers -> NodeObservation.inGroups(
                                 replication.assemble(members.of(answers), lab.removed()), sentinelReports())),
-                lab::nowMicros,
+                time,
                 this::surroundings);
         cluster.watchedBy(this::sentinelReports);
         cluster.offer(new SessionConsole(gateway));
@@ -101,7 +103,7 @@ public final class LabSession implements AutoCloseable {
                 gateway,
                 secrets,
                 new LabGuide(lab, lab::sentinels, lab.folder(), this::refresh, this::sentinelReports, cluster::latest),
-                lab::nowMicros)));
+                time)));
         work.ifPresent(cluster::offer);
         cluster.offer(new KeyWork(gateway.onKeys(), () -> cluster.latest().topology()));
         KeyFollower follower = new KeyFollower(lab.timeline(), lab::nowMicros, gateway, gateway.onFollowedKey());

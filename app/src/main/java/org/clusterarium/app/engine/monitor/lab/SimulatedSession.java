@@ -20,6 +20,7 @@ import org.clusterarium.app.engine.connect.WorkGateway;
 import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.app.engine.monitor.poll.SessionWork;
 import org.clusterarium.app.engine.monitor.survey.SlotRounds;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -183,14 +184,15 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     }
 
     private static Formed offer(VirtualLab lab, SessionWork.Maker worker, Path folder) {
+        Time time = Time.realWith(lab::nowMicros);
         SessionWork work = worker.on(new SessionAccess(
                 new SimulatedGateway(lab.gateway(), lab.observerGateway()),
                 SecretSupplier.NONE,
                 new LabGuide(
                         lab, List::of, folder, lab::refresh, () -> lab.latest().sentinels(), lab::latest),
-                lab::nowMicros));
+                time));
         SlotRounds slots = new SlotRounds(
-                lab.observerGateway(), () -> lab.latest().topology(), (id, announced) -> announced, lab::nowMicros);
+                lab.observerGateway(), () -> lab.latest().topology(), (id, announced) -> announced, time);
         lab.offer(work, Optional.of(slots));
         return new Formed(lab, work, slots);
     }

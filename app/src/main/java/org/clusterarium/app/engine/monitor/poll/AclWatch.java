@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.clusterarium.app.engine.monitor.survey.AclProbes;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -36,6 +37,7 @@ final class AclWatch implements CommandCounts.Reader {
     private static final Duration RECENT = Duration.ofSeconds(10);
 
     private final ClusterGateway gateway;
+    private final Time time;
     private final SurveyedAcl surveyed;
     private final Runnable changed;
     private final Map<NodeId, Master> masters = new ConcurrentHashMap<>();
@@ -44,8 +46,9 @@ final class AclWatch implements CommandCounts.Reader {
      * @param surveyed tells whether this user may read the ACL of a server, which logs each refusal
      * @param changed called when the next snapshot would differ
      */
-    AclWatch(ClusterGateway gateway, SurveyedAcl surveyed, Runnable changed) {
+    AclWatch(ClusterGateway gateway, Time time, SurveyedAcl surveyed, Runnable changed) {
         this.gateway = gateway;
+        this.time = time;
         this.surveyed = surveyed;
         this.changed = changed;
     }
@@ -57,7 +60,7 @@ final class AclWatch implements CommandCounts.Reader {
         }
         Master master = masters.computeIfAbsent(id, first -> new Master());
         if (master.isJudged.compareAndSet(false, true)) {
-            CompletableFuture.runAsync(() -> master.judge(address, counts), Thread::startVirtualThread)
+            CompletableFuture.runAsync(() -> master.judge(address, counts), work -> time.start("acl-probe", work))
                     .whenComplete((done, closed) -> master.isJudged.set(false));
         }
     }
@@ -115,7 +118,7 @@ final class AclWatch implements CommandCounts.Reader {
         private Set<WriteObstacle> forbidden = Set.of();
 
         void judge(NodeAddress address, List<CommandStatistics> counts) {
-            AclProbes probes = new AclProbes(gateway, address);
+            AclProbes probes = new AclProbes(gateway, time, address);
 
             refusingCounts = refusesAllWrites(counts, probes) ? refusingCounts + 1 : 0;
             last = counts;

@@ -7,11 +7,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.monitor.survey.SlotRounds;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -51,13 +51,13 @@ public final class ClusterSession implements Deployment, AutoCloseable {
 
     private final Identity identity;
     private final ClusterGateway gateway;
-    private final LongSupplier nowMicros;
+    private final Time time;
     private final RecordedTimeline timeline;
     private final TopologyPoller poller;
     private final SlotRounds slots;
     private final NodePolls polls;
     private final PauseWatch pauses;
-    private final HostResolver resolver = new HostResolver();
+    private final HostResolver resolver;
     private final AclWatch acl;
     private final CommandCounts counts;
     private final PollPlan plan;
@@ -96,32 +96,28 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     /**
      * @param gateway closed together with the session
      * @param plan which nodes to ask, and how often
-     * @param nowMicros the deployment's clock, microseconds of Unix time
      * @param surroundings supplies the facts that are known without asking the nodes; called once per poll
      */
     public ClusterSession(
-            Identity identity,
-            ClusterGateway gateway,
-            PollPlan plan,
-            LongSupplier nowMicros,
-            Supplier<Surroundings> surroundings) {
+            Identity identity, ClusterGateway gateway, PollPlan plan, Time time, Supplier<Surroundings> surroundings) {
         this.identity = identity;
         this.name = identity::name;
         this.timeline = identity.timeline();
         this.gateway = gateway;
         this.plan = plan;
-        this.nowMicros = nowMicros;
-        this.poller = new TopologyPoller(gateway, plan, nowMicros, surroundings, this::publish);
+        this.time = time;
+        this.resolver = new HostResolver(time);
+        this.poller = new TopologyPoller(gateway, plan, time, surroundings, this::publish);
         if (identity.kind() == DeploymentKind.REMOTE) {
             // not needed in a lab, which knows which of its nodes are paused
             poller.noticeHangs();
         }
         this.polls = new NodePolls(gateway, plan);
-        this.acl = new AclWatch(gateway, surveyedAcl, poller::refresh);
-        this.pauses = new PauseWatch(gateway, plan, poller::refresh);
+        this.acl = new AclWatch(gateway, time, surveyedAcl, poller::refresh);
+        this.pauses = new PauseWatch(gateway, time, plan, poller::refresh);
         this.counts = new CommandCounts(gateway, plan, List.of(pauses, acl, new LoginWatch(gateway, poller::refresh)));
         this.vitals = () -> polls.vitals(latest);
-        this.slots = new SlotRounds(gateway, () -> latest().topology(), plan.reachable(), nowMicros);
+        this.slots = new SlotRounds(gateway, () -> latest().topology(), plan.reachable(), time);
     }
 
     /** The listener gets each further snapshot on the poller's thread, and must not block. */
@@ -234,7 +230,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
 
     @Override
     public long nowMicros() {
-        return nowMicros.getAsLong();
+        return time.nowMicros();
     }
 
     @Override

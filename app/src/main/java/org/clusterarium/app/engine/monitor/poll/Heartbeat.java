@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -43,11 +43,13 @@ final class Heartbeat {
             "min_slaves_good_slaves");
 
     private final ClusterGateway gateway;
+    private final Time time;
     private Map<NodeAddress, State> last = Map.of();
 
     private record State(Map<String, String> fields, Set<WriteObstacle> obstacles) {}
 
-    Heartbeat(ClusterGateway gateway) {
+    Heartbeat(ClusterGateway gateway, Time time) {
+        this.time = time;
         this.gateway = gateway;
     }
 
@@ -61,11 +63,12 @@ final class Heartbeat {
             return false;
         }
         Map<NodeAddress, State> current = new ConcurrentHashMap<>();
-        CompletableFuture.allOf(
-                        servers.stream().map(server -> ask(server, current)).toArray(CompletableFuture[]::new))
-                .exceptionally(malformed -> null)
-                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
+        time.awaitAtMost(
+                timeout,
+                CompletableFuture.allOf(servers.stream()
+                                .map(server -> ask(server, current))
+                                .toArray(CompletableFuture[]::new))
+                        .exceptionally(malformed -> null));
         Map<NodeAddress, State> before = last;
         last = Map.copyOf(current);
         return last.size() == servers.size()

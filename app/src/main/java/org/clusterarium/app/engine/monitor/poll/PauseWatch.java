@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.MasterProbes;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -36,6 +36,7 @@ final class PauseWatch implements CommandCounts.Reader {
     private static final int PING_BYTES = 14;
 
     private final ClusterGateway gateway;
+    private final Time time;
     private final PollPlan plan;
 
     private final Runnable changed;
@@ -54,8 +55,9 @@ final class PauseWatch implements CommandCounts.Reader {
     }
 
     /** @param changed called when the next snapshot would differ, or would begin a probe */
-    PauseWatch(ClusterGateway gateway, PollPlan plan, Runnable changed) {
+    PauseWatch(ClusterGateway gateway, Time time, PollPlan plan, Runnable changed) {
         this.gateway = gateway;
+        this.time = time;
         this.plan = plan;
         this.changed = changed;
     }
@@ -129,8 +131,7 @@ final class PauseWatch implements CommandCounts.Reader {
         master.probedMicros = nowMicros;
         boolean hasBlockedClients = master.hadBlockedClients;
         master.listedMicros = hasBlockedClients ? nowMicros : master.listedMicros;
-        CompletableFuture.supplyAsync(
-                        () -> MasterProbes.isPaused(gateway, address, hasBlockedClients), Thread::startVirtualThread)
+        time.supply("pause-probe", () -> MasterProbes.isPaused(gateway, time, address, hasBlockedClients))
                 .exceptionally(closed -> Optional.empty())
                 .thenAccept(result -> result.ifPresentOrElse(
                         isPaused -> noteProbe(master, Optional.of(status).filter(any -> isPaused)),

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.poll;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,12 +15,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.Subscription;
 import org.clusterarium.app.engine.connect.WorkGateway;
 import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
 import org.clusterarium.app.engine.monitor.survey.SentinelTrials;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.SentinelChannels;
@@ -41,29 +42,30 @@ public final class SentinelWatch implements AutoCloseable {
     /** After an event the Sentinels are polled at the usual rate for this long. A slow one reports its consequences late. */
     private static final long UNREST_NANOS = TimeUnit.SECONDS.toNanos(15);
     /** Delay between a published event and the poll that it triggers, so that one poll covers several events. */
-    private static final long SHORTEST_PAUSE_MILLIS = 200;
+    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(200);
     /** Interval between two searches for Sentinels. Each search makes every server list its clients. */
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     /** Interval between two checks whether the servers accept the Sentinels' commands. Permissions change rarely. */
     private static final long TRIAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final long FIRST_SEARCH_SECONDS = 10;
+    private static final Duration FIRST_SEARCH = Duration.ofSeconds(10);
 
     private final Sources sources;
     private final WorkGateway gateway;
     private final SentinelSurvey survey;
     private final Supplier<AddressMap> routes;
-    private final LongSupplier nowMicros;
+    private final Time time;
     private final Consumer<TraceEvent> events;
     private final Runnable changed;
     private final Map<NodeId, Subscription> subscriptions = new LinkedHashMap<>();
     private final BlockingQueue<Boolean> wakeUps = new LinkedBlockingQueue<>(1);
     private final Queue<NodeAddress> added = new ConcurrentLinkedQueue<>();
     private final VoteOrder votes = new VoteOrder();
-    private final Thread thread;
-    private final CompletableFuture<Void> firstSearch = new CompletableFuture<>();
+
+    private final CompletableFuture<Boolean> firstSearch = new CompletableFuture<>();
     private volatile SentinelReports latest = SentinelReports.EMPTY;
+    private volatile Time.Task task = Time.Task.NONE;
     private volatile boolean closed;
     private volatile BooleanSupplier isHidden = () -> false;
     private volatile Map<NodeId, PromotionCheck> trials = Map.of();
@@ -71,9 +73,9 @@ public final class SentinelWatch implements AutoCloseable {
     private volatile List<NodeAddress> unlisted = List.of();
 
     private boolean hasAskedSeeds;
-    private long eventNanos = System.nanoTime() - UNREST_NANOS;
-    private long triedNanos = System.nanoTime() - TRIAL_NANOS;
-    private long searchedNanos = System.nanoTime() - SEARCH_NANOS;
+    private long eventNanos;
+    private long triedNanos;
+    private long searchedNanos;
 
     /**
      * Where Sentinels may be found.
@@ -92,22 +94,24 @@ public final class SentinelWatch implements AutoCloseable {
             WorkGateway gateway,
             SentinelSurvey survey,
             Supplier<AddressMap> routes,
-            LongSupplier nowMicros,
+            Time time,
             Consumer<TraceEvent> events,
             Runnable changed) {
         this.sources = sources;
         this.gateway = gateway;
         this.survey = survey;
         this.routes = routes;
-        this.nowMicros = nowMicros;
+        this.time = time;
         this.events = events;
         this.changed = changed;
-        this.thread = Thread.ofVirtual().name("sentinel-watch").unstarted(this::run);
+        this.eventNanos = time.nanoTime() - UNREST_NANOS;
+        this.triedNanos = time.nanoTime() - TRIAL_NANOS;
+        this.searchedNanos = time.nanoTime() - SEARCH_NANOS;
     }
 
     /** Starts polling on a separate thread. */
     public void start() {
-        thread.start();
+        task = time.start("sentinel-watch", this::run);
     }
 
     /** While the condition is true, Sentinels are polled less often, provided that all of them have a working subscription. */
@@ -122,9 +126,7 @@ public final class SentinelWatch implements AutoCloseable {
 
     /** Like {@link #latest}, but blocks for up to ten seconds until the first search has ended. Before that, empty reports would pass for a lack of Sentinels. */
     public SentinelReports afterFirstSearch() {
-        firstSearch
-                .completeOnTimeout(null, FIRST_SEARCH_SECONDS, TimeUnit.SECONDS)
-                .join();
+        time.await(time.within(FIRST_SEARCH, firstSearch, false));
         return latest;
     }
 
@@ -139,13 +141,13 @@ public final class SentinelWatch implements AutoCloseable {
         while (!closed) {
             try {
                 tryPoll(hasEvent);
-                firstSearch.complete(null);
+                firstSearch.complete(true);
                 hasEvent = awaitEvent();
                 if (hasEvent) {
-                    eventNanos = System.nanoTime();
-                    TimeUnit.MILLISECONDS.sleep(SHORTEST_PAUSE_MILLIS);
+                    eventNanos = time.nanoTime();
+                    time.pause(SHORTEST_PAUSE);
                     synchronized (votes) {
-                        votes.release(nowMicros.getAsLong()).forEach(events);
+                        votes.release(time.nowMicros()).forEach(events);
                     }
                 }
             } catch (InterruptedException e) {
@@ -157,7 +159,7 @@ public final class SentinelWatch implements AutoCloseable {
     /** Waits until the next poll is due. Returns true if a Sentinel published an event before that. */
     private boolean awaitEvent() throws InterruptedException {
         for (long waited = PAUSE_MILLIS;
-                wakeUps.poll(PAUSE_MILLIS, TimeUnit.MILLISECONDS) == null;
+                time.poll(wakeUps, Duration.ofMillis(PAUSE_MILLIS)).isEmpty();
                 waited += PAUSE_MILLIS) {
             boolean isSubscribedToAll = !subscriptions.isEmpty()
                     && subscriptions.size() == latest.all().size()
@@ -174,7 +176,7 @@ public final class SentinelWatch implements AutoCloseable {
     }
 
     private boolean isInUnrest() {
-        return System.nanoTime() - eventNanos < UNREST_NANOS;
+        return time.nanoTime() - eventNanos < UNREST_NANOS;
     }
 
     /** Polls once and logs any failure, so that the usual pause also follows a failure. */
@@ -208,19 +210,19 @@ public final class SentinelWatch implements AutoCloseable {
 
     /** Checks once a minute whether the servers would accept the Sentinels' commands. Runs in the background, so that a hanging server does not delay the polls. */
     private void checkSentinelRightsIfDue() {
-        if (System.nanoTime() - triedNanos < TRIAL_NANOS) {
+        if (time.nanoTime() - triedNanos < TRIAL_NANOS) {
             return;
         }
-        triedNanos = System.nanoTime();
+        triedNanos = time.nanoTime();
         Map<NodeAddress, NodeId> idsByAddress = new LinkedHashMap<>();
         latest.servers()
                 .forEach(server ->
                         idsByAddress.put(routes.get().reachable(server).withoutBus(), AddressId.of(server)));
-        Thread.ofVirtual().name("sentinel-trials").start(() -> {
+        time.start("sentinel-trials", () -> {
             // a silent server keeps its last result
             Map<NodeId, PromotionCheck> found = new LinkedHashMap<>(trials);
             found.keySet().retainAll(idsByAddress.values());
-            SentinelTrials.ask(gateway.forPolling(), List.copyOf(idsByAddress.keySet()))
+            SentinelTrials.ask(gateway.forPolling(), time, List.copyOf(idsByAddress.keySet()))
                     .forEach((reachableAddress, trial) -> found.put(
                             idsByAddress.getOrDefault(reachableAddress, AddressId.of(reachableAddress)), trial));
             trials = Map.copyOf(found);
@@ -229,10 +231,10 @@ public final class SentinelWatch implements AutoCloseable {
     }
 
     private void searchIfDue() {
-        if (System.nanoTime() - searchedNanos < SEARCH_NANOS) {
+        if (time.nanoTime() - searchedNanos < SEARCH_NANOS) {
             return;
         }
-        searchedNanos = System.nanoTime();
+        searchedNanos = time.nanoTime();
         Optional<List<NodeAddress>> servers = sources.servers().get();
         if (servers.isEmpty()) {
             latest = survey.of(sources.seeds(), latest);
@@ -278,7 +280,7 @@ public final class SentinelWatch implements AutoCloseable {
 
     private void onEvent(NodeId sentinel, String event, String text) {
         synchronized (votes) {
-            votes.next(new TraceEvent.SentinelPublished(nowMicros.getAsLong(), sentinel, event, text))
+            votes.next(new TraceEvent.SentinelPublished(time.nowMicros(), sentinel, event, text))
                     .forEach(events);
         }
         wakeUps.offer(true);
@@ -287,13 +289,9 @@ public final class SentinelWatch implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        firstSearch.complete(null);
-        thread.interrupt();
-        try {
-            thread.join(TimeUnit.SECONDS.toMillis(2));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        firstSearch.complete(true);
+        task.interrupt();
+        task.awaitEnd(Duration.ofSeconds(2));
         subscriptions.values().forEach(Subscription::close);
     }
 }

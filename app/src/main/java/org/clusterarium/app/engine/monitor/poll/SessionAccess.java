@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
@@ -14,6 +13,7 @@ import org.clusterarium.app.engine.connect.WorkGateway;
 import org.clusterarium.app.engine.monitor.survey.Inspector;
 import org.clusterarium.app.engine.monitor.survey.ReadOnlyPeriods;
 import org.clusterarium.app.engine.monitor.survey.Survey;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.observe.NodeObservation;
@@ -34,13 +34,12 @@ import org.clusterarium.model.topology.SentinelReports;
  * @param gateway of the session, whose mode decides what is allowed
  * @param secrets the logins with which servers log in to each other
  * @param guide knows the current addresses of the nodes
- * @param nowMicros the deployment's clock
  * @param readOnly what the session's surveys remember of a migration
  */
 public record SessionAccess(
-        WorkGateway gateway, SecretSupplier secrets, Guide guide, LongSupplier nowMicros, ReadOnlyPeriods readOnly) {
-    public SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide guide, LongSupplier nowMicros) {
-        this(gateway, secrets, guide, nowMicros, new ReadOnlyPeriods());
+        WorkGateway gateway, SecretSupplier secrets, Guide guide, Time time, ReadOnlyPeriods readOnly) {
+    public SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide guide, Time time) {
+        this(gateway, secrets, guide, time, new ReadOnlyPeriods());
     }
 
     /** Where the nodes are, as far as the session knows now. */
@@ -104,7 +103,7 @@ public record SessionAccess(
 
     /** Asks all nodes now. Blocks. */
     public List<NodeObservation> pollAll() {
-        return new Survey(gateway.forPolling(), guide.routes())
+        return new Survey(gateway.forPolling(), guide.routes(), time)
                 .recalling(guide.polled().topology())
                 .of(guide.nodes(), guide.sentinels());
     }
@@ -115,7 +114,7 @@ public record SessionAccess(
      * @throws IllegalStateException if no node answers
      */
     public ClusterSurvey survey(Set<Measure> measures, SurveyProgress progress) {
-        return new Inspector(gateway.forPolling(), guide.routes(), nowMicros)
+        return new Inspector(gateway.forPolling(), guide.routes(), time)
                 .watchedBy(guide.sentinels())
                 .recalling(guide.polled().topology())
                 .recalling(readOnly)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.connect.SessionGateway;
 import org.clusterarium.model.console.CommandTable;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.ServerConsole;
 
 /** Sends commands that the user types to the servers of a session. */
-public record SessionConsole(ServerGateway gateway) implements ServerConsole {
+public record SessionConsole(SessionGateway gateway) implements ServerConsole {
     @Override
     public CompletionStage<CommandTable> commands(NodeAddress node) {
         return gateway.sendAll(node, CommandTable.QUERIES)

@@ -16,10 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
 import org.clusterarium.app.engine.monitor.survey.Survey.ReaderContext;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -60,7 +60,7 @@ public final class TopologyPoller implements AutoCloseable {
     private static final long HELD_UP_MICROS = 200_000;
 
     /** A little longer than the pause that a gateway makes after its first failure to connect. */
-    private static final long RECONNECT_MILLIS = 120;
+    private static final Duration RECONNECT = Duration.ofMillis(120);
 
     private static final int LARGEST_CLUSTER = 1000;
     /** One round follows this many replication links from the nodes that it knows. */
@@ -68,7 +68,7 @@ public final class TopologyPoller implements AutoCloseable {
 
     private final NodeReader reader;
     private final PollPlan plan;
-    private final LongSupplier nowMicros;
+    private final Time time;
     private final Supplier<Surroundings> surroundings;
     private final Consumer<DeploymentSnapshot> sink;
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
@@ -79,7 +79,8 @@ public final class TopologyPoller implements AutoCloseable {
     private final PollTurns turns = new PollTurns();
     private final OwnViews views = new OwnViews(Map.of());
     private final Heartbeat heartbeat;
-    private final Thread thread;
+
+    private volatile Time.Task task = Time.Task.NONE;
     private volatile BooleanSupplier isHidden = () -> false;
     private volatile DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private volatile boolean closed;
@@ -93,27 +94,25 @@ public final class TopologyPoller implements AutoCloseable {
 
     /**
      * @param plan which nodes to ask, and how often
-     * @param nowMicros the deployment's clock
      * @param sink gets each snapshot, on the poller's thread
      */
     public TopologyPoller(
             ClusterGateway gateway,
             PollPlan plan,
-            LongSupplier nowMicros,
+            Time time,
             Supplier<Surroundings> surroundings,
             Consumer<DeploymentSnapshot> sink) {
-        this.reader = new NodeReader(gateway, nowMicros, new ReaderContext(plan.announced()));
-        this.heartbeat = new Heartbeat(gateway);
+        this.reader = new NodeReader(gateway, time::nowMicros, new ReaderContext(plan.announced()));
+        this.heartbeat = new Heartbeat(gateway, time);
         this.plan = plan;
-        this.nowMicros = nowMicros;
+        this.time = time;
         this.surroundings = surroundings;
         this.sink = sink;
-        this.thread = Thread.ofVirtual().name("topology-poller").unstarted(this::run);
         gateway.setOnConnectionLost(this::noteLostConnection);
     }
 
     public void start() {
-        thread.start();
+        task = time.start("topology-poller", this::run);
     }
 
     /** Polls now instead of at the next interval. Never blocks. */
@@ -149,11 +148,7 @@ public final class TopologyPoller implements AutoCloseable {
     public void close() {
         closed = true;
         refresh();
-        try {
-            thread.join(Duration.ofSeconds(2));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        task.awaitEnd(Duration.ofSeconds(2));
     }
 
     private void run() {
@@ -170,10 +165,11 @@ public final class TopologyPoller implements AutoCloseable {
 
     /** Returns whether a refresh was requested. A request ends the pause, but not before the nodes of a lab have had their rest. */
     private boolean awaitNextRound() throws InterruptedException {
-        long restEndNanos = System.nanoTime() + labPause().toNanos();
-        boolean isRequested = wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS) != null;
-        while (!closed && restEndNanos - System.nanoTime() > 0) {
-            isRequested |= wakeUps.poll(restEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS) != null;
+        long restEndNanos = time.nanoTime() + labPause().toNanos();
+        boolean isRequested = time.poll(wakeUps, interval()).isPresent();
+        while (!closed && restEndNanos - time.nanoTime() > 0) {
+            isRequested |= time.poll(wakeUps, Duration.ofNanos(restEndNanos - time.nanoTime()))
+                    .isPresent();
         }
         return isRequested;
     }
@@ -197,7 +193,7 @@ public final class TopologyPoller implements AutoCloseable {
 
     /** Sends a heartbeat instead of a poll if the deployment is hidden and calm. Returns whether that was enough. */
     private boolean isHeartbeatEnough() {
-        long now = nowMicros.getAsLong();
+        long now = time.nowMicros();
         boolean isCalm = isHidden.getAsBoolean()
                 && now - lastChangeMicros >= UNREST_MICROS
                 && now - snapshot.timeMicros() < HIDDEN_MICROS
@@ -247,7 +243,7 @@ public final class TopologyPoller implements AutoCloseable {
     /** A lab knows which nodes it has halted. On a busy machine, the answers of the others can take seconds. */
     private void publishHalts() {
         if (!closed && hasNewHalt()) {
-            assemble(nowMicros.getAsLong());
+            assemble(time.nowMicros());
             sink.accept(snapshot);
         }
     }
@@ -271,14 +267,12 @@ public final class TopologyPoller implements AutoCloseable {
     private void pollNodes(Duration timeout) {
         inFlight.values().removeIf(CompletableFuture::isDone);
         Set<NodeAddress> late = Set.copyOf(inFlight.keySet());
-        turns.next(targets(), latest.keySet(), nowMicros.getAsLong())
+        turns.next(targets(), latest.keySet(), time.nowMicros())
                 .forEach((address, question) -> inFlight.computeIfAbsent(address, free -> ask(free, question)));
-        long dueMicros = nowMicros.getAsLong() + TimeUnit.MICROSECONDS.convert(timeout);
-        awaitedAnswers(late)
-                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
+        long dueMicros = time.nowMicros() + TimeUnit.MICROSECONDS.convert(timeout);
+        time.awaitAtMost(timeout, awaitedAnswers(late));
         inFlight.values().removeIf(CompletableFuture::isDone);
-        long now = nowMicros.getAsLong();
+        long now = time.nowMicros();
         if (noticesHangs && now - dueMicros < HELD_UP_MICROS) {
             deadlines.overdue(latest.keySet(), now).forEach(this::markSilent);
         }
@@ -306,7 +300,7 @@ public final class TopologyPoller implements AutoCloseable {
 
     private CompletableFuture<?> ask(NodeAddress address, PollTurns.Question question) {
         NodeObservation before = latest.get(address);
-        long askedMicros = nowMicros.getAsLong();
+        long askedMicros = time.nowMicros();
         deadlines.asked(address, askedMicros);
         return (question == PollTurns.Question.SIGN && before != null
                         ? reader.readFigures(address, before)
@@ -315,12 +309,11 @@ public final class TopologyPoller implements AutoCloseable {
                 // changes
                 .thenCompose(answer -> answer.isEmpty()
                                 && before != null
-                                && (reader.wasDisconnected(address)
-                                        || nowMicros.getAsLong() - askedMicros < HELD_UP_MICROS)
+                                && (reader.wasDisconnected(address) || time.nowMicros() - askedMicros < HELD_UP_MICROS)
                         ? readAgain(address, before)
                         : CompletableFuture.completedStage(answer))
                 .thenAccept(answer -> {
-                    deadlines.ended(address, answer.isPresent(), nowMicros.getAsLong());
+                    deadlines.ended(address, answer.isPresent(), time.nowMicros());
                     answer.ifPresentOrElse(
                             observation -> recordReply(address, observation), () -> markSilent(address, askedMicros));
                 })
@@ -333,8 +326,7 @@ public final class TopologyPoller implements AutoCloseable {
                 .thenCompose(answer -> answer.isEmpty() && reader.wasDisconnected(address)
                         ? CompletableFuture.completedStage(Optional.of(before))
                                 .thenComposeAsync(
-                                        known -> reader.read(address, known),
-                                        CompletableFuture.delayedExecutor(RECONNECT_MILLIS, TimeUnit.MILLISECONDS))
+                                        known -> reader.read(address, known), retry -> time.after(RECONNECT, retry))
                         : CompletableFuture.completedStage(answer));
     }
 
@@ -371,7 +363,7 @@ public final class TopologyPoller implements AutoCloseable {
                 || now.health().coveredSlots().size()
                         < now.topology().assignedSlots().size();
         // the next round decides whether a late node hangs
-        if (alarm || noticesHangs && deadlines.isAnyLate(latest.keySet(), nowMicros.getAsLong())) {
+        if (alarm || noticesHangs && deadlines.isAnyLate(latest.keySet(), time.nowMicros())) {
             lastAlarmMicros = now.timeMicros();
         }
         boolean aftermath = now.timeMicros() - lastAlarmMicros < TimeUnit.NANOSECONDS.toMicros(AFTERMATH.toNanos());

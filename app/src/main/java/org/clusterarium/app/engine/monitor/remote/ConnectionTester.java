@@ -21,7 +21,7 @@ import org.clusterarium.app.engine.monitor.survey.AddressGuess;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
 import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
 import org.clusterarium.app.engine.monitor.survey.Survey;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap.NodeRoute;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectReport.SeedAnswer;
@@ -50,7 +50,7 @@ public final class ConnectionTester {
     private final Tunnel tunnel;
     private final SecretSupplier secrets;
     private final SentinelSurvey sentinels;
-    private final NodeTroubles troubles = new NodeTroubles(WallClock::micros);
+    private final NodeTroubles troubles = new NodeTroubles(Time.REAL::nowMicros);
     /** Logins that seeds refused. Later questions without a login would hide them. */
     private List<Trouble> refusedLogins = List.of();
 
@@ -72,7 +72,7 @@ public final class ConnectionTester {
                 tunnel,
                 new Listeners(List.of(troubles, log))));
         gateway.trustOnly(settings.seeds(), settings.lastKnown());
-        this.sentinels = new SentinelSurvey(gateway, gateway::routes, ofSentinels, WallClock::micros);
+        this.sentinels = new SentinelSurvey(gateway, gateway::routes, ofSentinels, Time.REAL);
     }
 
     /**
@@ -111,7 +111,7 @@ public final class ConnectionTester {
     }
 
     private ConnectReport report(List<NodeAddress> asked) {
-        Survey survey = new Survey(gateway.forPolling(), settings.addressMap());
+        Survey survey = new Survey(gateway.forPolling(), settings.addressMap(), Time.REAL);
         List<NodeObservation> direct = survey.of(asked);
         refusedLogins = troubles.now().stream()
                 .filter(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD)
@@ -123,7 +123,7 @@ public final class ConnectionTester {
         List<NodeAddress> watched = reachable(sentinelReports);
         List<NodeObservation> answers = watched.isEmpty()
                 ? direct
-                : new Survey(gateway.forPolling(), settings.addressMap()).of(watched, sentinelReports);
+                : new Survey(gateway.forPolling(), settings.addressMap(), Time.REAL).of(watched, sentinelReports);
         List<SeedAnswer> seeds = asked.stream()
                 .map(seed -> sentinelAnswer(seed, sentinelReports, answers)
                         .orElseGet(() -> serverAnswer(seed, survey.answerAt(seed))))
@@ -235,12 +235,12 @@ public final class ConnectionTester {
             SentinelReports reports = sentinels.of(List.of(seed), SentinelReports.EMPTY);
             return troubles.ofLogin(reachable(reports))
                     .orElseGet(() ->
-                            new Trouble(seed, TroubleKind.SENTINEL, reports.describeMasters(), WallClock.micros()));
+                            new Trouble(seed, TroubleKind.SENTINEL, reports.describeMasters(), Time.REAL.nowMicros()));
         }
         String detail = info instanceof NodeReply.Error failure ? failure.message() : "";
         TroubleKind reported = TroubleKind.ofError(detail);
         TroubleKind kind =
                 reported == TroubleKind.OTHER && !troubles.denied().isEmpty() ? TroubleKind.NO_PERMISSION : reported;
-        return new Trouble(seed, kind, detail, WallClock.micros());
+        return new Trouble(seed, kind, detail, Time.REAL.nowMicros());
     }
 }

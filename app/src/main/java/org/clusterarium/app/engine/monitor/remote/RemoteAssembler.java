@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ClientCertificate;
 import org.clusterarium.app.engine.connect.HostResolver;
-import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.connect.SessionGateway;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
@@ -30,7 +31,7 @@ import org.clusterarium.model.topology.SentinelReports;
 
 /** Completes the answers of each poll: leaves out servers that are no members, and learns where nodes are reached that announce another address. */
 final class RemoteAssembler {
-    private final ReplicationAssembler replication = new ReplicationAssembler(new HostResolver()::resolve);
+    private final ReplicationAssembler replication;
     private final ProviderReplicas providerReplicas;
     private final ForgottenMembers forgotten = new ForgottenMembers();
     private final FormerMasters formerMasters = new FormerMasters();
@@ -61,9 +62,10 @@ final class RemoteAssembler {
      * @param settings the replies of its seeds and last known servers always count
      * @param gateway gets each changed address map
      */
-    RemoteAssembler(ConnectionSettings settings, ServerGateway gateway, NodeTroubles troubles) {
+    RemoteAssembler(ConnectionSettings settings, SessionGateway gateway, NodeTroubles troubles, Time time) {
+        this.replication = new ReplicationAssembler(new HostResolver(time)::resolve);
         this.providerReplicas = new ProviderReplicas(gateway.forPolling());
-        this.isBalanced = gateway.servers()::isBalanced;
+        this.isBalanced = gateway::isBalanced;
         this.troubles = troubles;
         this.tls = settings.tls();
         this.seeds = settings.known().stream()

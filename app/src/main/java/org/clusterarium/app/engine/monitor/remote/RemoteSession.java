@@ -1,8 +1,6 @@
 package org.clusterarium.app.engine.monitor.remote;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,11 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.connect.SessionGateway;
 import org.clusterarium.app.engine.key.KeyWork;
 import org.clusterarium.app.engine.monitor.poll.ClusterSession;
 import org.clusterarium.app.engine.monitor.poll.PollPlan;
@@ -27,8 +24,8 @@ import org.clusterarium.app.engine.monitor.poll.SessionConsole;
 import org.clusterarium.app.engine.monitor.poll.SessionWork;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
 import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.storage.EventLog;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandLog;
@@ -73,7 +70,8 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private static final long HIDDEN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ConnectionSettings settings;
-    private final ServerGateway gateway;
+    private final SessionGateway gateway;
+    private final Time time;
     private final GatewayListeners listeners;
     private final RemoteAssembler assembler;
     private final ClusterSession cluster;
@@ -81,11 +79,11 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private final AtomicBoolean watches = new AtomicBoolean();
     private final Optional<SessionWork> work;
     private final KeyService keys;
-    private final AtomicBoolean askedPermissions = new AtomicBoolean();
-    private volatile Optional<List<Permission>> missing = Optional.empty();
+    private final MissingPermissions permissions = new MissingPermissions();
+
     private volatile Optional<EventLog> events = Optional.empty();
     private volatile Tunnel historyTunnel = Tunnel.NONE;
-    private volatile long drawnNanos = System.nanoTime() - HIDDEN_NANOS;
+    private volatile long drawnNanos;
     private volatile BooleanSupplier migrating = () -> false;
     private volatile PastEvents past = PastEvents.NONE;
     private volatile Optional<History> history = Optional.empty();
@@ -106,22 +104,25 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
      */
     public RemoteSession(
             ConnectionSettings settings,
-            ServerGateway gateway,
+            SessionGateway gateway,
             Logins logins,
             GatewayListeners listeners,
-            Optional<SessionWork.Maker> worker) {
+            Optional<SessionWork.Maker> worker,
+            Time time) {
         this.settings = settings;
         this.gateway = gateway;
+        this.time = time;
+        this.drawnNanos = time.nanoTime() - HIDDEN_NANOS;
         this.listeners = listeners;
-        this.assembler = new RemoteAssembler(settings, gateway, listeners.troubles());
+        this.assembler = new RemoteAssembler(settings, gateway, listeners.troubles(), time);
         RecordedTimeline timeline = new RecordedTimeline();
         GossipRecorder witness = new GossipRecorder(timeline, this::linksOf);
         this.watch = new SentinelWatch(
                 new SentinelWatch.Sources(settings.seeds(), this::watchable),
                 gateway,
-                new SentinelSurvey(gateway, gateway::routes, logins.sentinels(), WallClock::micros),
+                new SentinelSurvey(gateway, gateway::routes, logins.sentinels(), time),
                 gateway::routes,
-                WallClock::micros,
+                time,
                 timeline::append,
                 this::refresh);
         this.cluster = new ClusterSession(
@@ -133,12 +134,12 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                         (id, announced) -> assembler.known().reachable(id, announced),
                         assembler::announced,
                         answers -> witness.note(assembler.complete(answers, watch.latest()))),
-                WallClock::micros,
+                time,
                 () -> Surroundings.REMOTE);
         cluster.setTroubleSupplier(listeners.troubles()::now);
         cluster.watchedBy(watch::latest);
         cluster.onSnapshot(this::onSnapshot);
-        SessionAccess place = new SessionAccess(gateway, logins.servers(), new Guide(), WallClock::micros);
+        SessionAccess place = new SessionAccess(gateway, logins.servers(), new Guide(), time);
         this.work = worker.map(maker -> maker.on(place));
         this.keys = new KeyWork(gateway.onKeys(), () -> latest().topology());
     }
@@ -174,14 +175,14 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     }
 
     private boolean isHidden() {
-        return System.nanoTime() - drawnNanos >= HIDDEN_NANOS
+        return time.nanoTime() - drawnNanos >= HIDDEN_NANOS
                 && work.filter(SessionWork::isRunning).isEmpty();
     }
 
     @Override
     public void setUserIdle(boolean isUntouched) {
         boolean wasHidden = isHidden();
-        drawnNanos = System.nanoTime();
+        drawnNanos = time.nanoTime();
         if (wasHidden) {
             refresh();
         }
@@ -189,7 +190,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
     /** Reads the past events from the log's file, and records new events in it from now on. */
     public void keepIn(EventLog log) {
-        past = log.read(WallClock.micros());
+        past = log.read(time.nowMicros());
         events = Optional.of(log);
     }
 
@@ -336,15 +337,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
     @Override
     public List<Permission> missing() {
-        List<Permission> known = missing.orElse(List.of());
-        List<String> knownCommands = known.stream().map(Permission::command).toList();
-        Stream<Permission> noticed = listeners.troubles().denied().stream()
-                .filter(command -> !knownCommands.contains(command) && !command.startsWith("acl"))
-                .map(command -> new Permission(command, Permission.Purpose.WATCH));
-        List<Permission> all = new ArrayList<>(known);
-        noticed.forEach(all::add);
-        all.sort(Comparator.comparing(Permission::purpose).thenComparing(Permission::command));
-        return all;
+        return permissions.with(listeners.troubles().denied());
     }
 
     /** @param answer supplies the result of {@link #isMigrating()}; any thread may call it */
@@ -359,7 +352,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
     @Override
     public boolean permissionsKnown() {
-        return missing.isPresent();
+        return permissions.areKnown();
     }
 
     @Override
@@ -480,17 +473,11 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
             // now it is known whether the seeds are servers
             watch.start();
         }
-        Optional<ClusterNode> member =
-                snapshot.topology().nodes().stream().filter(this::isReachable).findFirst();
-        if (member.isPresent() && askedPermissions.compareAndSet(false, true)) {
-            NodeAddress address =
-                    assembler.known().reachable(member.get().id(), member.get().address());
-            new PermissionCheck(gateway.forPolling(), address).missing().whenComplete((found, failure) -> {
-                if (found != null) {
-                    missing = found;
-                }
-            });
-        }
+        snapshot.topology().nodes().stream()
+                .filter(this::isReachable)
+                .findFirst()
+                .ifPresent(member ->
+                        permissions.askOnce(gateway, assembler.known().reachable(member.id(), member.address())));
     }
 
     private boolean isReachable(ClusterNode node) {

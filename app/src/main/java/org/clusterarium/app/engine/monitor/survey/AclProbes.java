@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.UserLogins;
@@ -31,8 +32,8 @@ public final class AclProbes {
     private final NodeAddress node;
 
     /** @param gateway not closed by this class */
-    public AclProbes(ClusterGateway gateway, NodeAddress node) {
-        this.questions = new NodeQueries(gateway, ExchangeListener.NONE);
+    public AclProbes(ClusterGateway gateway, Time time, NodeAddress node) {
+        this.questions = new NodeQueries(gateway, time, ExchangeListener.NONE);
         this.node = node;
     }
 

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -54,7 +55,7 @@ public final class AddressGuess {
                 .toList();
         gateway.markGuessed(tried, true);
         Map<NodeId, NodeAddress> guessed = new LinkedHashMap<>();
-        NodeQueries.each(tried, address -> idAt(address, sought))
+        NodeQueries.each(Time.REAL, tried, address -> idAt(address, sought))
                 .forEach((address, id) -> id.ifPresent(known -> guessed.put(known, address)));
         return guessed;
     }

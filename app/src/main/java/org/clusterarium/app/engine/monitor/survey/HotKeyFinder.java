@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.clusterarium.app.engine.connect.WorkGateway;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -182,6 +183,7 @@ final class HotKeyFinder {
         Map<NodeAddress, List<NodeReply>> replies = new LinkedHashMap<>();
         List<HotKey> keys = new ArrayList<>();
         NodeQueries.each(
+                        Time.REAL,
                         nodes,
                         node -> CompletableFuture.supplyAsync(() -> work.apply(node), Thread::startVirtualThread))
                 .forEach((node, part) -> {

@@ -13,12 +13,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,6 +23,7 @@ import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
 import org.clusterarium.app.engine.monitor.survey.SlotMeasurement.Figures;
 import org.clusterarium.app.engine.monitor.survey.SlotMeasurement.TrafficSample;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ConfigurationCheck;
@@ -74,7 +72,7 @@ import org.clusterarium.model.topology.SlotSet;
 public final class Inspector {
     private final ClusterGateway gateway;
     private final AddressMap routes;
-    private final LongSupplier nowMicros;
+    private final Time time;
     private final NodeTroubles troubles;
     private final NodeQueries queries;
     private final AtomicInteger nodesDone = new AtomicInteger();
@@ -87,14 +85,13 @@ public final class Inspector {
 
     /**
      * @param gateway a gateway that takes reachable addresses; this class does not close it
-     * @param nowMicros the deployment's clock
      */
-    public Inspector(ClusterGateway gateway, AddressMap routes, LongSupplier nowMicros) {
+    public Inspector(ClusterGateway gateway, AddressMap routes, Time time) {
         this.gateway = gateway;
         this.routes = routes;
-        this.nowMicros = nowMicros;
-        this.troubles = new NodeTroubles(nowMicros);
-        this.queries = new NodeQueries(gateway, troubles, RequestPace.FREE, this::reportQueries);
+        this.time = time;
+        this.troubles = new NodeTroubles(time::nowMicros);
+        this.queries = new NodeQueries(gateway, time, troubles, RequestPace.FREE, this::reportQueries);
     }
 
     /** Adds the reports of the Sentinels that monitor the masters. */
@@ -137,7 +134,7 @@ public final class Inspector {
      * @throws IllegalStateException if no node answers
      */
     public ClusterSurvey at(List<NodeAddress> seeds, Map<NodeId, String> hosts, Set<Measure> measures) {
-        return of(new Survey(queries, routes).recalling(polled).of(seeds, sentinels), hosts, measures);
+        return of(new Survey(queries, routes, time).recalling(polled).of(seeds, sentinels), hosts, measures);
     }
 
     /** Surveys nodes that have just been found. */
@@ -180,10 +177,10 @@ public final class Inspector {
                                             .put(one.node(), keys)),
                             () -> silent.add(one.node()));
         }
-        Map<NodeId, String> machines = hosts.isEmpty() ? new HostResolver().hostsOf(merged, sentinels) : hosts;
+        Map<NodeId, String> machines = hosts.isEmpty() ? new HostResolver(time).hostsOf(merged, sentinels) : hosts;
         SlotHoldings counted = new SlotHoldings(holdings, silent);
         return new ClusterSurvey(
-                        nowMicros.getAsLong(),
+                        time.nowMicros(),
                         new ClusterObservation(views, machines, facts, epochs, configuration),
                         new ClusterPicture(merged, machines, facts, figures(merged, details)),
                         counted.withCopies(new CopiedSlots(queries, answers, counted).find()),
@@ -209,7 +206,7 @@ public final class Inspector {
     /** Checks whether the servers would accept the Sentinels' commands, and which replicas hold no data. */
     private Map<NodeId, PromotionCheck> promotionChecks(List<NodeObservation> answers, Map<NodeId, ServerState> facts) {
         Map<NodeAddress, PromotionCheck> asked = SentinelTrials.ask(
-                gateway, answers.stream().map(NodeObservation::address).toList());
+                gateway, time, answers.stream().map(NodeObservation::address).toList());
         Map<NodeId, PromotionCheck> trials = new TreeMap<>();
         for (NodeObservation answer : answers) {
             NodeInfo info = answer.info();
@@ -238,14 +235,16 @@ public final class Inspector {
             Figures figures,
             Optional<Map<Integer, Long>> held) {}
 
-    private static List<Details> details(
-            List<NodeObservation> answers, Function<NodeObservation, Details> inspectNode) {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<CompletableFuture<Details>> underWay = answers.stream()
-                    .filter(answer -> answer.id().isPresent())
-                    .map(answer -> CompletableFuture.supplyAsync(() -> inspectNode.apply(answer), threads))
-                    .toList();
-            return underWay.stream().map(CompletableFuture::join).toList();
+    private List<Details> details(List<NodeObservation> answers, Function<NodeObservation, Details> inspectNode) {
+        List<CompletableFuture<Details>> underWay = answers.stream()
+                .filter(answer -> answer.id().isPresent())
+                .map(answer -> time.supply("inspector", () -> inspectNode.apply(answer)))
+                .toList();
+        // also after a failure, no question may follow the end of the survey
+        time.await(CompletableFuture.allOf(underWay.toArray(CompletableFuture[]::new))
+                .exceptionally(failed -> null));
+        try {
+            return underWay.stream().map(time::await).toList();
         } catch (CompletionException failed) {
             throw Failures.cause(failed) instanceof RefusedException refused ? refused : failed;
         }
@@ -261,7 +260,7 @@ public final class Inspector {
         boolean isEmpty = answer.info().keys() == 0 && !answer.info().version().isEmpty();
         Figures figures = owned.isEmpty() || measures.isEmpty()
                 ? Figures.NONE
-                : new SlotMeasurement(queries, answer.address(), owned).take(measures, TrafficSample.LIVE);
+                : new SlotMeasurement(queries, answer.address(), owned).take(measures, TrafficSample.in(time));
         boolean hasStrays =
                 merged.has(Capability.SLOTS) && measures.contains(Measure.KEYS) && hasStrayKeys(answer, owned, figures);
         SlotSet toCount = hasStrays ? SlotSet.ALL.minus(owned).plus(inQuestion) : inQuestion;
@@ -299,11 +298,11 @@ public final class Inspector {
                         : answer.info().obstacles());
         // the server logs each refusal, so only a user that could list the users reads their rules
         if (configuration.containsKey(ConfigurationCheck.USERS)) {
-            new AclProbes(queries, node).forbiddenToAll().ifPresent(obstacles::addAll);
+            new AclProbes(queries, time, node).forbiddenToAll().ifPresent(obstacles::addAll);
         }
         // two known defects of certain versions
         long hiddenKeys = ofClusterMaster
-                .map(version -> MasterProbes.hiddenKeys(queries, node, self, version))
+                .map(version -> MasterProbes.hiddenKeys(queries, time, node, self, version))
                 .orElse(0L);
         Optional<ServerState.RepeatedImport> repeatedImport =
                 ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(queries, node, version));
@@ -373,9 +372,9 @@ public final class Inspector {
     }
 
     private boolean isStillWritten(NodeAddress server) {
-        Duration within = readOnly.map(known -> known.noteReadOnly(server, nowMicros.getAsLong()))
+        Duration within = readOnly.map(known -> known.noteReadOnly(server, time.nowMicros()))
                 .orElse(ReadOnlyPeriods.STILL_WRITTEN);
-        return new AclProbes(queries, server).hasDeniedWrites(within);
+        return new AclProbes(queries, time, server).hasDeniedWrites(within);
     }
 
     /** Reads the configuration parameters. Servers before 7.0 accept only one per CONFIG GET, as do some that merely report a newer version. */

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -45,6 +46,7 @@ public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions>
     /** Asks servers, and blocks. */
     public static Map<NodeAddress, KeyFormat> ask(ClusterGateway gateway, List<NodeAddress> servers) {
         return NodeQueries.each(
+                Time.REAL,
                 servers,
                 server -> gateway.sendAll(server, List.of(NodeCommand.of("INFO", "server"), QUESTION))
                         .thenApply(replies -> of(InfoReply.of(replies.get(0)), replies.get(1)))

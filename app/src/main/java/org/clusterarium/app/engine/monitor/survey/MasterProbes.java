@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.survey;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -7,11 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.ServerState.RepeatedImport;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -64,7 +65,7 @@ public final class MasterProbes {
             List.of("cluster_slot_migration_active_tasks", "cluster_slot_migration_active_trim_running");
 
     /** How long the probe script may take to reach the server. Its connection closes after a second. */
-    private static final long PROBE_HEAD_START_MILLIS = 500;
+    private static final Duration PROBE_HEAD_START = Duration.ofMillis(500);
 
     private MasterProbes() {}
 
@@ -74,20 +75,22 @@ public final class MasterProbes {
      * @param master as it describes itself
      */
     public static long hiddenKeys(
-            ClusterGateway gateway, NodeAddress address, ClusterNode master, ReportedVersion version) {
+            ClusterGateway gateway, Time time, NodeAddress address, ClusterNode master, ReportedVersion version) {
         if (!KnownDefect.KEYS_HIDDEN.affects(version)) {
             return 0;
         }
+        NodeQueries questions = new NodeQueries(gateway, time, ExchangeListener.NONE);
         long hidden = Long.MAX_VALUE;
         for (int sample = 0; sample < SAMPLES && hidden > 0; sample++) {
-            hidden = Math.min(hidden, sampleHiddenKeys(gateway, address, master));
+            hidden = Math.min(hidden, sampleHiddenKeys(questions, address, master));
         }
-        return hidden > 0 && hasSameSlots(gateway, address, master) ? hidden : 0;
+        return hidden > 0 && hasSameSlots(questions, address, master) ? hidden : 0;
     }
 
     /** Whether a master still has the slots that it had before the samples. During a reshard, the keys of its new slots would count as hidden. */
-    private static boolean hasSameSlots(ClusterGateway gateway, NodeAddress address, ClusterNode master) {
-        return gateway.ask(address, NodeCommand.of("CLUSTER", "NODES"))
+    private static boolean hasSameSlots(NodeQueries questions, NodeAddress address, ClusterNode master) {
+        return questions
+                .ask(address, NodeCommand.of("CLUSTER", "NODES"))
                 .text()
                 .flatMap(text -> ClusterNodesParser.parse(text).node(master.id()))
                 .filter(now ->
@@ -95,31 +98,31 @@ public final class MasterProbes {
                 .isPresent();
     }
 
-    private static long sampleHiddenKeys(ClusterGateway gateway, NodeAddress address, ClusterNode master) {
-        long before = InfoReply.of(gateway.ask(address, KEYSPACE)).keys();
+    private static long sampleHiddenKeys(NodeQueries questions, NodeAddress address, ClusterNode master) {
+        long before = InfoReply.of(questions.ask(address, KEYSPACE)).keys();
         if (before == 0) {
             return 0;
         }
         SlotSet owned = master.slots();
         Optional<Long> shown = owned.isEmpty()
                 ? Optional.of(0L)
-                : SlotStats.of(gateway.ask(address, SlotStats.question(owned)))
+                : SlotStats.of(questions.ask(address, SlotStats.question(owned)))
                         .map(stats -> owned.stream()
                                 .mapToLong(slot -> stats.keys(slot).orElse(0))
                                 .sum());
         long arriving = master.openSlots().stream()
                 .filter(open -> !owned.contains(open.slot()))
                 .map(open -> NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", open.slot()))
-                .mapToLong(count -> gateway.ask(address, count) instanceof NodeReply.Int keys ? keys.value() : 0)
+                .mapToLong(count -> questions.ask(address, count) instanceof NodeReply.Int keys ? keys.value() : 0)
                 .sum();
-        long after = InfoReply.of(gateway.ask(address, KEYSPACE)).keys();
-        return shown.isEmpty() || isMigrating(gateway, address)
+        long after = InfoReply.of(questions.ask(address, KEYSPACE)).keys();
+        return shown.isEmpty() || isMigrating(questions, address)
                 ? 0
                 : Math.max(0, Math.min(before, after) - shown.get() - arriving);
     }
 
-    private static boolean isMigrating(ClusterGateway gateway, NodeAddress address) {
-        InfoReply state = InfoReply.of(gateway.ask(address, STATE));
+    private static boolean isMigrating(NodeQueries questions, NodeAddress address) {
+        InfoReply state = InfoReply.of(questions.ask(address, STATE));
         return ACTIVE_TASK_FIELDS.stream().anyMatch(task -> state.number(task).orElse(0) > 0);
     }
 
@@ -130,7 +133,7 @@ public final class MasterProbes {
         Set<WriteObstacle> all = new HashSet<>(master.info().obstacles());
         if (!all.contains(WriteObstacle.PAUSED)
                 && !all.contains(WriteObstacle.UNTOLD)
-                && isPaused(questions, master.address(), all.contains(WriteObstacle.CLIENTS_WAIT))
+                && isPaused(questions, questions.time(), master.address(), all.contains(WriteObstacle.CLIENTS_WAIT))
                         .orElse(false)) {
             all.add(WriteObstacle.PAUSED);
         }
@@ -143,9 +146,10 @@ public final class MasterProbes {
      *
      * @param hasBlockedClients as its INFO says
      */
-    public static Optional<Boolean> isPaused(ClusterGateway gateway, NodeAddress node, boolean hasBlockedClients) {
+    public static Optional<Boolean> isPaused(
+            ClusterGateway gateway, Time time, NodeAddress node, boolean hasBlockedClients) {
         AtomicBoolean hasFailed = new AtomicBoolean();
-        NodeQueries questions = new NodeQueries(gateway, new ExchangeListener() {
+        NodeQueries questions = new NodeQueries(gateway, time, new ExchangeListener() {
             @Override
             public void answered(Exchange exchange, NodeReply reply) {
                 hasFailed.compareAndSet(false, !reply.answered());
@@ -169,15 +173,16 @@ public final class MasterProbes {
     /** Whether the server runs the probe script, which no pause allows. Servers keep adding commands that block their client for reasons of their own. */
     private static boolean letsProbePass(NodeQueries questions, NodeAddress node) {
         Optional<NodeCommand> probe = probe(questions, node);
-        return probe.isPresent()
-                && questions
-                        .sendOnSeparateConnection(node, probe.get())
-                        .thenApply(reply -> reply.answered()
-                                && !(reply instanceof NodeReply.Error || reply instanceof NodeReply.Nil))
-                        .exceptionally(refused -> false)
-                        .toCompletableFuture()
-                        .completeOnTimeout(false, PROBE_HEAD_START_MILLIS, TimeUnit.MILLISECONDS)
-                        .join();
+        if (probe.isEmpty()) {
+            return false;
+        }
+        CompletableFuture<Boolean> passes = questions
+                .sendOnSeparateConnection(node, probe.get())
+                .thenApply(reply ->
+                        reply.answered() && !(reply instanceof NodeReply.Error || reply instanceof NodeReply.Nil))
+                .exceptionally(refused -> false)
+                .toCompletableFuture();
+        return questions.time().await(questions.time().within(PROBE_HEAD_START, passes, false));
     }
 
     /**
@@ -210,22 +215,20 @@ public final class MasterProbes {
                 .sendOnSeparateConnection(node, command)
                 .exceptionally(refused -> NodeReply.Text.of(""))
                 .toCompletableFuture();
-        probe.copy()
-                .completeOnTimeout(null, PROBE_HEAD_START_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
-        if (probe.isDone() && !(probe.join() instanceof NodeReply.Nil)) {
+        questions.time().awaitAtMost(PROBE_HEAD_START, probe);
+        if (probe.isDone() && !(probe.resultNow() instanceof NodeReply.Nil)) {
             return false;
         }
         NodeReply clients = questions.ask(node, NodeCommand.of("CLIENT", "LIST"));
         boolean isListed = clients instanceof NodeReply.Error
                 || PAUSED.matcher(clients.text().orElse("")).find();
-        return isListed && probe.join() instanceof NodeReply.Nil;
+        return isListed && questions.time().await(probe) instanceof NodeReply.Nil;
     }
 
     /** The slot migration that this target repeats without end ({@link KnownDefect#IMPORT_REPEATED}). */
-    static Optional<RepeatedImport> repeatedImport(ClusterGateway gateway, NodeAddress node, ReportedVersion version) {
+    static Optional<RepeatedImport> repeatedImport(NodeQueries questions, NodeAddress node, ReportedVersion version) {
         return KnownDefect.IMPORT_REPEATED.affects(version)
-                ? ServerTask.list(gateway.ask(node, NodeCommand.of("CLUSTER", "MIGRATION", "STATUS", "ALL"))).stream()
+                ? ServerTask.list(questions.ask(node, NodeCommand.of("CLUSTER", "MIGRATION", "STATUS", "ALL"))).stream()
                         .filter(task -> task.state() == ServerTask.State.RETRYING && task.retries() >= MIN_ATTEMPTS)
                         .map(task -> new RepeatedImport(task.name(), task.slots(), task.retries(), task.message()))
                         .findFirst()

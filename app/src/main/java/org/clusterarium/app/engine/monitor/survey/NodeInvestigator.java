@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.WorkGateway;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.investigate.ClientConnection;
@@ -231,7 +232,8 @@ public final class NodeInvestigator implements Investigator {
     }
 
     Map<NodeAddress, List<NodeReply>> replies(Collection<NodeAddress> asked, List<NodeCommand> questions) {
-        return NodeQueries.each(asked, node -> access.gateway().forPolling().sendAll(node, questions));
+        return NodeQueries.each(
+                Time.REAL, asked, node -> access.gateway().forPolling().sendAll(node, questions));
     }
 
     private void recordRefusal(NodeAddress node, NodeCommand question, NodeReply reply) {

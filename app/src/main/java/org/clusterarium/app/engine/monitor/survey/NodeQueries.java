@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.survey;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -9,13 +10,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -31,13 +32,14 @@ public final class NodeQueries implements ClusterGateway {
     private static final int MAX_BATCH = 128;
 
     private final ClusterGateway gateway;
+    private final Time time;
     private final ExchangeListener listener;
     private final RequestPace pace;
     private final IntConsumer beforeBatch;
 
     /** @param gateway not closed by this class */
-    NodeQueries(ClusterGateway gateway, ExchangeListener listener) {
-        this(gateway, listener, RequestPace.FREE, questions -> {});
+    NodeQueries(ClusterGateway gateway, Time time, ExchangeListener listener) {
+        this(gateway, time, listener, RequestPace.FREE, questions -> {});
     }
 
     /**
@@ -45,8 +47,10 @@ public final class NodeQueries implements ClusterGateway {
      *
      * @param beforeBatch receives the size of each batch before it is sent, and may abort the work with an exception
      */
-    NodeQueries(ClusterGateway gateway, ExchangeListener listener, RequestPace pace, IntConsumer beforeBatch) {
+    NodeQueries(
+            ClusterGateway gateway, Time time, ExchangeListener listener, RequestPace pace, IntConsumer beforeBatch) {
         this.gateway = gateway;
+        this.time = time;
         this.listener = listener;
         this.pace = pace;
         this.beforeBatch = beforeBatch;
@@ -54,13 +58,21 @@ public final class NodeQueries implements ClusterGateway {
 
     /** Begins the work for all nodes, then waits for each. The results are in the order of the nodes. */
     public static <T> Map<NodeAddress, T> each(
-            Collection<NodeAddress> nodes, Function<NodeAddress, CompletionStage<T>> work) {
+            Time time, Collection<NodeAddress> nodes, Function<NodeAddress, CompletionStage<T>> work) {
         Map<NodeAddress, CompletionStage<T>> underWay = new LinkedHashMap<>();
         nodes.forEach(node -> underWay.computeIfAbsent(node, work));
         Map<NodeAddress, T> results = new LinkedHashMap<>();
-        underWay.forEach(
-                (node, result) -> results.put(node, result.toCompletableFuture().join()));
+        underWay.forEach((node, result) -> results.put(node, time.await(result)));
         return results;
+    }
+
+    Time time() {
+        return time;
+    }
+
+    @Override
+    public NodeReply ask(NodeAddress node, NodeCommand command) {
+        return time.await(send(node, command));
     }
 
     /** Sends the commands and blocks. Returns the replies in order; there are fewer if the node stops answering, or denies a command to this user. */
@@ -69,13 +81,13 @@ public final class NodeQueries implements ClusterGateway {
             List<CompletableFuture<NodeReply>> underWay = batch.stream()
                     .map(question -> send(node, question).toCompletableFuture())
                     .toList();
-            return underWay.stream().map(CompletableFuture::join);
+            return underWay.stream().map(time::await);
         });
     }
 
     /** Sends the commands in the given database, and blocks. Each batch is sent in one write. */
     List<NodeReply> ask(NodeAddress node, int database, List<NodeCommand> questions) {
-        return sendInBatches(questions, batch -> sendAll(node, database, batch).toCompletableFuture().join().stream());
+        return sendInBatches(questions, batch -> time.await(sendAll(node, database, batch)).stream());
     }
 
     /**
@@ -171,8 +183,8 @@ public final class NodeQueries implements ClusterGateway {
             return new RequestPace(TimeUnit.SECONDS.toNanos(1) / perSecond, batchSize, nowNanos, sleep);
         }
 
-        public static RequestPace of(int perSecond, int batchSize) {
-            return of(perSecond, batchSize, System::nanoTime, LockSupport::parkNanos);
+        public static RequestPace of(int perSecond, int batchSize, Time time) {
+            return of(perSecond, batchSize, time::nanoTime, nanos -> time.pause(Duration.ofNanos(nanos)));
         }
 
         int batchSize() {

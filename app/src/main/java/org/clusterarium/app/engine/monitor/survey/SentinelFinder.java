@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.survey;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -8,13 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.app.engine.connect.Subscription;
 import org.clusterarium.app.engine.connect.WorkGateway;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SentinelChannels;
@@ -28,7 +30,7 @@ public final class SentinelFinder {
     /** Where Sentinels listen unless they are told otherwise. */
     public static final int DEFAULT_PORT = 26_379;
 
-    private static final long HELLO_MILLIS = 3_000;
+    private static final Duration HELLO_WAIT = Duration.ofSeconds(3);
     /** Maximum number of servers on which to listen for hello messages. */
     private static final int MAX_LISTENED_SERVERS = 2;
 
@@ -40,9 +42,11 @@ public final class SentinelFinder {
     private static final Pattern SUBSCRIPTION = Pattern.compile(" name=sentinel-[0-9a-f]{8}-pubsub ");
 
     private final WorkGateway gateway;
+    private final Time time;
 
-    public SentinelFinder(WorkGateway gateway) {
+    public SentinelFinder(WorkGateway gateway, Time time) {
         this.gateway = gateway;
+        this.time = time;
     }
 
     /**
@@ -56,11 +60,8 @@ public final class SentinelFinder {
         int listenedServers = 0;
         int expected = 0;
         for (NodeAddress server : servers) {
-            NodeReply reply = gateway.forPolling()
-                    .send(server, CLIENTS)
-                    .exceptionally(refused -> new NodeReply.Nil())
-                    .toCompletableFuture()
-                    .join();
+            NodeReply reply = time.await(
+                    gateway.forPolling().send(server, CLIENTS).exceptionally(refused -> new NodeReply.Nil()));
             Map<String, String> connected = hosts(reply.text().orElse(""));
             hosts.putAll(connected);
             expected = Math.max(
@@ -100,14 +101,17 @@ public final class SentinelFinder {
 
     /** Collects hello messages until the expected number of Sentinels has sent one, or the time is over. */
     private void listen(NodeAddress server, int expected, Set<Hello> greeted) {
-        CountDownLatch missing = new CountDownLatch(Math.max(1, expected - greeted.size()));
+        int wanted = Math.max(expected, greeted.size() + 1);
+        BlockingQueue<Boolean> complete = new ArrayBlockingQueue<>(1);
         Optional<Subscription> subscription = gateway.subscribe(
                 server,
                 LISTEN,
-                (channel, message) -> hello(message).filter(greeted::add).ifPresent(hello -> missing.countDown()));
+                (channel, message) -> hello(message)
+                        .filter(hello -> greeted.add(hello) && greeted.size() >= wanted)
+                        .ifPresent(last -> complete.offer(true)));
         try {
             if (subscription.isPresent()) {
-                missing.await(HELLO_MILLIS, TimeUnit.MILLISECONDS);
+                time.poll(complete, HELLO_WAIT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.survey;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -16,11 +17,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.WorkGateway;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -35,7 +36,7 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 /** Discovers the Sentinels of a deployment: asks some, then those that they know, until no new one is named. Blocks. */
 public final class SentinelSurvey {
     private static final int MAX_SENTINELS = 100;
-    private static final long PROMPT_MILLIS = 500;
+    private static final Duration PROMPT = Duration.ofMillis(500);
     private static final long HANG_MILLIS = 800;
 
     /** A login that was refused is not tried again for so long: servers log each attempt, and some lock the user out. */
@@ -58,20 +59,18 @@ public final class SentinelSurvey {
     /** The dead Sentinels that the others have forgotten, and that the reports still contain. */
     private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
 
-    private final LongSupplier nowMicros;
+    private final Time time;
 
     /**
      * @param routes maps the announced addresses of Sentinels to reachable ones
      * @param login of the Sentinels that require one; empty to use that of the servers
-     * @param nowMicros the deployment's clock
      */
-    public SentinelSurvey(
-            WorkGateway gateway, Supplier<AddressMap> routes, Optional<NodeSecret> login, LongSupplier nowMicros) {
+    public SentinelSurvey(WorkGateway gateway, Supplier<AddressMap> routes, Optional<NodeSecret> login, Time time) {
         this.gateway = gateway;
         this.routes = routes;
         this.login = login;
-        this.nowMicros = nowMicros;
-        this.reader = new SentinelReader(gateway.forPolling(), nowMicros);
+        this.time = time;
+        this.reader = new SentinelReader(gateway.forPolling(), time::nowMicros);
     }
 
     /**
@@ -113,6 +112,7 @@ public final class SentinelSurvey {
                     next.values().stream().limit(MAX_SENTINELS - reports.size()).toList();
             next.clear();
             NodeQueries.each(
+                            time,
                             asked,
                             address -> Optional.ofNullable(earlier.get(address.hostAndPort()))
                                     .map(readAgain)
@@ -149,7 +149,7 @@ public final class SentinelSurvey {
      * @return {@code before} if no server knows a Sentinel
      */
     public SentinelReports around(Collection<NodeAddress> servers, SentinelReports before) {
-        List<NodeAddress> found = new SentinelFinder(gateway).at(servers);
+        List<NodeAddress> found = new SentinelFinder(gateway, time).at(servers);
         SentinelReports reports = found.isEmpty() ? before : of(found, before);
         return reports.isEmpty() && !found.isEmpty()
                 ? new SentinelReports(found.stream()
@@ -165,13 +165,14 @@ public final class SentinelSurvey {
      */
     public List<NodeAddress> unlisted(List<NodeAddress> servers, SentinelReports known) {
         Map<NodeAddress, Integer> connected = NodeQueries.each(
+                time,
                 servers,
                 server -> gateway.forPolling()
                         .send(server, SentinelTrials.SUBSCRIBERS)
                         .thenApply(clients ->
                                 SentinelFinder.subscriptions(clients.text().orElse("")))
                         .exceptionally(refused -> 0));
-        return new SentinelFinder(gateway)
+        return new SentinelFinder(gateway, time)
                 .at(servers.stream()
                         .filter(server ->
                                 connected.getOrDefault(server, 0) > known.all().size())
@@ -183,14 +184,13 @@ public final class SentinelSurvey {
         String key = earlier.address().hostAndPort();
         CompletableFuture<Optional<SentinelReport>> last = pending.get(key);
         boolean isUnderWay = last != null && !last.isDone();
-        Optional<SentinelReport> known = last == null || isUnderWay ? Optional.of(earlier) : last.join();
+        Optional<SentinelReport> known = last == null || isUnderWay ? Optional.of(earlier) : last.resultNow();
         CompletableFuture<Optional<SentinelReport>> question = isUnderWay
                 ? Objects.requireNonNull(last)
                 : read(earlier.address()).toCompletableFuture();
         pending.put(key, question);
-        return question.thenApply(answer -> true)
-                .completeOnTimeout(false, PROMPT_MILLIS, TimeUnit.MILLISECONDS)
-                .thenApply(isPrompt -> isPrompt && pending.remove(key, question) ? question.join() : known);
+        return time.within(PROMPT, question.thenApply(answer -> true), false)
+                .thenApply(isPrompt -> isPrompt && pending.remove(key, question) ? question.resultNow() : known);
     }
 
     /** Whether the answer of a Sentinel is late, and the other Sentinels wait for it too. A slow link to this program does not keep them waiting. */
@@ -286,7 +286,7 @@ public final class SentinelSurvey {
     /** Asks without a login first: most Sentinels have no password even if the servers have one, and then they must not receive it. */
     private CompletionStage<List<NodeReply>> ask(NodeAddress target) {
         Long since = refused.get(target.hostAndPort());
-        if (since != null && nowMicros.getAsLong() - since < REFUSED_MICROS) {
+        if (since != null && time.nowMicros() - since < REFUSED_MICROS) {
             return CompletableFuture.completedStage(List.of(new NodeReply.Nil()));
         }
         if (withOwnLogin.add(target.hostAndPort())) {
@@ -318,7 +318,7 @@ public final class SentinelSurvey {
         }
         return gateway.forPolling().sendAll(target, SentinelReader.QUESTIONS).thenApply(replies -> {
             if (kind(replies) == TroubleKind.WRONG_PASSWORD) {
-                refused.put(target.hostAndPort(), nowMicros.getAsLong());
+                refused.put(target.hostAndPort(), time.nowMicros());
             }
             return replies;
         });

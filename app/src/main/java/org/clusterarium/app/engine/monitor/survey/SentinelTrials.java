@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -52,9 +53,9 @@ public final class SentinelTrials {
     private SentinelTrials() {}
 
     /** Checks all servers in parallel, and leaves out those that do not answer. Blocks. */
-    public static Map<NodeAddress, PromotionCheck> ask(ClusterGateway gateway, List<NodeAddress> servers) {
+    public static Map<NodeAddress, PromotionCheck> ask(ClusterGateway gateway, Time time, List<NodeAddress> servers) {
         Map<NodeAddress, PromotionCheck> answered = new LinkedHashMap<>();
-        NodeQueries.each(servers, server -> ask(gateway, server, FAILOVER))
+        NodeQueries.each(time, servers, server -> ask(gateway, server, FAILOVER))
                 .forEach((server, check) -> check.ifPresent(known -> answered.put(server, known)));
         return answered;
     }

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.survey;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,13 +10,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
@@ -243,8 +244,6 @@ final class SlotMeasurement {
         /** Time between the two readings: long enough for many requests, short enough to wait for. */
         static final long NANOS = TimeUnit.SECONDS.toNanos(3);
 
-        static final TrafficSample LIVE = new TrafficSample(System::nanoTime, LockSupport::parkNanos);
-
         private final LongSupplier nowNanos;
         private final LongConsumer sleep;
 
@@ -255,6 +254,10 @@ final class SlotMeasurement {
         TrafficSample(LongSupplier nowNanos, LongConsumer sleep) {
             this.nowNanos = nowNanos;
             this.sleep = sleep;
+        }
+
+        static TrafficSample in(Time time) {
+            return new TrafficSample(time::nanoTime, nanos -> time.pause(Duration.ofNanos(nanos)));
         }
 
         /**

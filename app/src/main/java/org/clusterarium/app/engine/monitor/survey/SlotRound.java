@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -29,7 +29,7 @@ final class SlotRound {
     static final int STRETCH = 64;
 
     private final SlotBoard board;
-    private final LongSupplier nowMicros;
+    private final Time time;
     private final NodeTroubles troubles;
     private final NodeQueries questions;
     private final Set<NodeAddress> withoutStats = new HashSet<>();
@@ -37,11 +37,11 @@ final class SlotRound {
     /** A master and its slots. */
     record Owner(NodeAddress reachable, SlotSet slots) {}
 
-    SlotRound(SlotBoard board, ClusterGateway watcher, RequestPace pace, LongSupplier nowMicros) {
+    SlotRound(SlotBoard board, ClusterGateway watcher, RequestPace pace, Time time) {
         this.board = board;
-        this.nowMicros = nowMicros;
-        troubles = new NodeTroubles(nowMicros);
-        questions = new NodeQueries(watcher, troubles, pace, count -> {});
+        this.time = time;
+        troubles = new NodeTroubles(time::nowMicros);
+        questions = new NodeQueries(watcher, time, troubles, pace, count -> {});
     }
 
     /** The masters that can be asked. */
@@ -116,7 +116,7 @@ final class SlotRound {
         int any = stretch.slots().ranges().getFirst().first();
         boolean isSampled = measure == Measure.BYTES
                 && stats.filter(known -> known.bytes(any).isPresent()).isEmpty();
-        measured.ifPresent(values -> board.write(values, nowMicros.getAsLong(), isSampled));
+        measured.ifPresent(values -> board.write(values, time.nowMicros(), isSampled));
         if (measured.isEmpty() && measure == Measure.TRAFFIC) {
             board.miss(Gap.SWITCHED_OFF);
         } else if (measured.isEmpty() && (isDenied("cluster|countkeysinslot") || isDenied("memory|usage"))) {

@@ -1,15 +1,15 @@
 package org.clusterarium.app.engine.monitor.survey;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
 import org.clusterarium.app.engine.monitor.survey.SlotRound.SlotBoard;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.history.SlotSample;
@@ -41,12 +41,12 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     static final int MAX_BATCH = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(SlotRounds.class);
-    private static final long REST_MILLIS = 2_000;
+    private static final Duration REST = Duration.ofSeconds(2);
 
     private final ClusterGateway watcher;
     private final Supplier<ClusterTopology> topology;
     private final BiFunction<NodeId, NodeAddress, NodeAddress> reachable;
-    private final LongSupplier nowMicros;
+    private final Time time;
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
     /** The figures of all slots. They are created only when a view asks, because they take almost a megabyte. */
     private volatile Optional<SlotBoard> board = Optional.empty();
@@ -59,29 +59,28 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
      * @param watcher a gateway that takes reachable addresses; this class does not close it
      * @param topology supplies the current topology
      * @param reachable maps a node's id and announced address to the address at which it is asked
-     * @param nowMicros the deployment's clock
      */
     public SlotRounds(
             ClusterGateway watcher,
             Supplier<ClusterTopology> topology,
             BiFunction<NodeId, NodeAddress, NodeAddress> reachable,
-            LongSupplier nowMicros) {
+            Time time) {
         this.watcher = watcher;
         this.topology = topology;
         this.reachable = reachable;
-        this.nowMicros = nowMicros;
+        this.time = time;
     }
 
     @Override
     public synchronized SlotReadings poll(Measure measure) {
-        lastRequestMicros = nowMicros.getAsLong();
+        lastRequestMicros = time.nowMicros();
         if (board.filter(known -> known.measure() == measure).isEmpty()) {
             board = Optional.of(new SlotBoard(measure));
             wakeUps.offer(true);
         }
         if (!walking && !closed && measure != Measure.SLOTS) {
             walking = true;
-            Thread.ofVirtual().name("slot-gauge").start(this::walk);
+            time.start("slot-gauge", this::walk);
         }
         return board.orElseThrow().readings();
     }
@@ -92,7 +91,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
      */
     public SlotSample census(DeploymentSnapshot now) {
         SlotBoard counts = new SlotBoard(Measure.KEYS);
-        new SlotRound(counts, watcher, RequestPace.of(CENSUS_PER_SECOND, MAX_BATCH), nowMicros)
+        new SlotRound(counts, watcher, RequestPace.of(CENSUS_PER_SECOND, MAX_BATCH, time), time)
                 .walk(
                         SlotRound.owners(now.topology(), reachable),
                         () -> !Thread.currentThread().isInterrupted());
@@ -113,7 +112,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
                 LOG.warn("Slots could not be measured; the next round follows", e);
             }
             try {
-                wakeUps.poll(REST_MILLIS, TimeUnit.MILLISECONDS);
+                time.poll(wakeUps, REST);
             } catch (InterruptedException e) {
                 closed = true;
             }
@@ -126,13 +125,13 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     }
 
     private boolean isWatched() {
-        return !closed && nowMicros.getAsLong() - lastRequestMicros <= IDLE_TIMEOUT_MICROS;
+        return !closed && time.nowMicros() - lastRequestMicros <= IDLE_TIMEOUT_MICROS;
     }
 
     private void round(SlotBoard wanted) {
         List<SlotRound.Owner> owners = SlotRound.owners(topology.get(), reachable);
         int perSecond = Math.min(MAX_PER_SECOND, PER_MASTER * Math.max(1, owners.size()));
-        new SlotRound(wanted, watcher, RequestPace.of(perSecond, MAX_BATCH), nowMicros)
+        new SlotRound(wanted, watcher, RequestPace.of(perSecond, MAX_BATCH, time), time)
                 .walk(owners, () -> isWatched() && board.equals(Optional.of(wanted)));
     }
 }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.HostResolver;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.AddressMap.NodeRoute;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -41,15 +42,17 @@ public final class Survey {
 
     private final NodeReader reader;
     private final AddressMap routes;
+    private final Time time;
     private final ProviderReplicas hidden;
     private final Map<NodeAddress, NodeObservation> answers = new LinkedHashMap<>();
     private ClusterTopology polled = ClusterTopology.EMPTY;
     private List<NodeAddress> skipped = List.of();
 
     /** @param gateway a gateway that takes reachable addresses */
-    public Survey(ClusterGateway gateway, AddressMap routes) {
-        this.reader = new NodeReader(gateway, WallClock::micros, new ReaderContext(routes::announced));
+    public Survey(ClusterGateway gateway, AddressMap routes, Time time) {
+        this.reader = new NodeReader(gateway, time::nowMicros, new ReaderContext(routes::announced));
         this.routes = routes;
+        this.time = time;
         this.hidden = new ProviderReplicas(gateway);
     }
 
@@ -77,15 +80,14 @@ public final class Survey {
                 seeds.stream().map(NodeAddress::withoutBus).distinct().toList();
         while (!next.isEmpty() && asked.size() < MAX_NODES) {
             asked.addAll(next);
-            NodeQueries.each(next, address -> reader.read(address, Optional.empty()))
+            NodeQueries.each(time, next, address -> reader.read(address, Optional.empty()))
                     .forEach((address, answer) -> answer.ifPresent(observation -> answers.put(address, observation)));
             next = unasked(asked);
         }
-        hidden.update(
-                        answers.values(),
-                        replica -> isUnreached(routes.reachable(replica).withoutBus(), asked))
-                .join();
-        ReplicationAssembler replication = new ReplicationAssembler(new HostResolver()::resolve);
+        time.await(hidden.update(
+                answers.values(),
+                replica -> isUnreached(routes.reachable(replica).withoutBus(), asked)));
+        ReplicationAssembler replication = new ReplicationAssembler(new HostResolver(time)::resolve);
         replication.confirm(sentinels.servers());
         replication.recallChains(polled, List.copyOf(answers.values()));
         return NodeObservation.inGroups(
@@ -186,9 +188,9 @@ public final class Survey {
         /** Prefers a node's own address to the seed at which it was found. The seed may be a load balancer, where a connection rarely reaches that node again. */
         public static List<NodeObservation> atAnnouncedAddresses(
                 ClusterGateway watcher, List<NodeObservation> answers, AddressMap given) {
-            NodeReader reader = new NodeReader(watcher, WallClock::micros, new ReaderContext(given::announced));
+            NodeReader reader = new NodeReader(watcher, Time.REAL::nowMicros, new ReaderContext(given::announced));
             Map<Optional<NodeId>, NodeObservation> direct = new HashMap<>();
-            NodeQueries.each(unvisited(answers, given), address -> reader.read(address, Optional.empty()))
+            NodeQueries.each(Time.REAL, unvisited(answers, given), address -> reader.read(address, Optional.empty()))
                     .values()
                     .forEach(answer ->
                             answer.filter(one -> one.id().isPresent()).ifPresent(one -> direct.put(one.id(), one)));
@@ -211,7 +213,7 @@ public final class Survey {
         private static List<NodeObservation> surveyMembers(
                 ClusterGateway watcher, List<NodeAddress> seeds, AddressMap routes, SentinelReports sentinels) {
             return MemberViews.withoutStrangers(
-                    new Survey(watcher, routes).of(seeds, sentinels),
+                    new Survey(watcher, routes, Time.REAL).of(seeds, sentinels),
                     seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet()),
                     new HashSet<>());
         }

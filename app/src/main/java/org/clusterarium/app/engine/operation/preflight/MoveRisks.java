@@ -23,6 +23,7 @@ import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
 import org.clusterarium.app.engine.operation.step.StepContext;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.UserLogins;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.operation.MoveMethod;
@@ -242,7 +243,7 @@ public final class MoveRisks {
 
     private static UserLogins logins(ClusterGateway gateway, Plan plan, NodeId node) {
         return plan.node(node)
-                .map(planned -> new AclProbes(gateway, planned.address()).logins())
+                .map(planned -> new AclProbes(gateway, Time.REAL, planned.address()).logins())
                 .orElse(UserLogins.UNKNOWN);
     }
 

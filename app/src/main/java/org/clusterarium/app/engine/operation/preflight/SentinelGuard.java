@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.SentinelFinder;
 import org.clusterarium.app.engine.monitor.survey.SentinelTrials;
 import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -105,7 +106,7 @@ final class SentinelGuard {
                 .distinct()
                 .toList();
         for (Map.Entry<NodeAddress, PromotionCheck> asked :
-                SentinelTrials.ask(gateway, servers).entrySet()) {
+                SentinelTrials.ask(gateway, Time.REAL, servers).entrySet()) {
             PromotionCheck trial = asked.getValue();
             if (!trial.denied().isEmpty()) {
                 throw new RefusedException(

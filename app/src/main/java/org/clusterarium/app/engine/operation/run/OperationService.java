@@ -59,7 +59,7 @@ public final class OperationService implements SessionWork {
     private final OperationJournals journals;
     private final SessionFiles files;
     private final SessionLock locks;
-    private final BackgroundTasks tasks = new BackgroundTasks();
+    private final BackgroundTasks tasks;
     private final InspectionService inspection;
     /** Lock that keeps an operation from being resumed and cancelled at the same time. */
     private final Object controlLock = new Object();
@@ -77,6 +77,7 @@ public final class OperationService implements SessionWork {
         this.session = session;
         this.context = context;
         this.journals = journals;
+        tasks = new BackgroundTasks(session.time());
         locks = new SessionLock(session);
         files = new SessionFiles(session, journals);
         inspection = new InspectionService(
@@ -90,7 +91,11 @@ public final class OperationService implements SessionWork {
     /** Creates the service for the servers of a session. Backups go to a folder next to the journal folder. */
     public static SessionWork on(SessionAccess session, Path journals) {
         OperationContext context = new OperationContext(
-                session.gateway().forSteps(), session.secrets(), session.gateway(), journals.resolveSibling("backups"));
+                session.gateway().forSteps(),
+                session.secrets(),
+                session.gateway(),
+                journals.resolveSibling("backups"),
+                session.time());
         return new OperationService(
                 session, context, new OperationJournals(journals, problem -> LOG.warn("A journal: {}", problem)));
     }

@@ -8,6 +8,7 @@ import org.clusterarium.app.engine.connect.ClusterLock;
 import org.clusterarium.app.engine.connect.WorkGateway;
 import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.plan.LockRival;
@@ -43,8 +44,8 @@ public record PlanLock(WorkGateway gateway, AddressMap routes, Collection<NodeAd
 
     /** The program that has the lock now. Only asks, so it also works for an observer. */
     public Optional<LockRival> holder() {
-        return LockRival.in(
-                        NodeQueries.each(servers, server -> gateway.forPolling().send(server, LockRival.QUESTION)))
+        return LockRival.in(NodeQueries.each(
+                        Time.REAL, servers, server -> gateway.forPolling().send(server, LockRival.QUESTION)))
                 .stream()
                 .filter(LockRival::holds)
                 .findFirst();

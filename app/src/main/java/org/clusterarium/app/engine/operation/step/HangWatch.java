@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -32,7 +32,7 @@ import org.clusterarium.model.topology.NodeId;
  * So the move must end without the timeout of each request, and go on with the successor.
  */
 final class HangWatch implements ClusterGateway {
-    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final NodeReply GIVEN_UP = new NodeReply.Unreachable("no answer in time", TroubleKind.NO_ANSWER);
 
     private final ClusterGateway gateway;
@@ -67,7 +67,7 @@ final class HangWatch implements ClusterGateway {
                     isLate ? askOtherEnd(context, move, node, end) : CompletableFuture.completedStage(null);
             judged.thenRunAsync(() -> watch(context, move, node, ended), context.inbox());
         };
-        context.time().after(INTERVAL_NANOS, () -> context.inbox().execute(look));
+        context.time().after(INTERVAL, () -> context.inbox().execute(look));
     }
 
     private CompletionStage<Void> askOtherEnd(StepContext context, SlotMove move, NodeId node, Requests end) {

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -39,12 +39,12 @@ final class PipelineDriver implements StepIo.Machine {
     private static final int MAX_DOUBLINGS = 5;
 
     /** After a stop is requested, keys are sent for this long, so that the open slots are completed if they are not large. */
-    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration GRACE = Duration.ofSeconds(1);
 
     /** So many keys then ignore the pace. They cost the source a few milliseconds, and a half-moved slot is the greater harm. */
     private static final int GRACE_KEYS = 1_000;
 
-    private static final long SOURCE_VIEW_MILLIS = 1_000;
+    private static final Duration SOURCE_VIEW_WAIT = Duration.ofSeconds(1);
 
     private final StepContext context;
     private final SlotMove move;
@@ -147,7 +147,7 @@ final class PipelineDriver implements StepIo.Machine {
             isSourceChecked = true;
             // a source that is silent now sends no keys elsewhere, and its slots must not stay open for that
             CompletableFuture<NodeReply> ofSource =
-                    context.time().within(SOURCE_VIEW_MILLIS, view(move.source()), NodeReply.Unreachable.CLOSED);
+                    context.time().within(SOURCE_VIEW_WAIT, view(move.source()), NodeReply.Unreachable.CLOSED);
             check(
                     ofSource.thenCompose(source -> view(move.target()).thenApply(target -> List.of(source, target))),
                     views -> finishSourceCheck(views.get(0), views.get(1)));
@@ -261,7 +261,7 @@ final class PipelineDriver implements StepIo.Machine {
     public void stop() {
         pipeline.stop();
         context.throttle().exempt(GRACE_KEYS);
-        context.time().after(GRACE_NANOS, () -> context.inbox().execute(this::halt));
+        context.time().after(GRACE, () -> context.inbox().execute(this::halt));
     }
 
     private void halt() {
@@ -278,7 +278,7 @@ final class PipelineDriver implements StepIo.Machine {
         long pause = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(MAX_DOUBLINGS, envelope.attempt() - 1));
         context.time()
                 .after(
-                        TimeUnit.MILLISECONDS.toNanos(pause),
+                        Duration.ofMillis(pause),
                         () -> context.inbox().execute(() -> sendNow(envelope.node(), requests, failure)));
     }
 

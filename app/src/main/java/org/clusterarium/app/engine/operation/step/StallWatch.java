@@ -1,11 +1,11 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.NodeId;
  * sends the keys. Changes nothing. Belongs to the runner's thread.
  */
 final class StallWatch {
-    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int LOOKS_UNTIL_STALLED = 5;
     private static final NodeCommand PING = NodeCommand.of("PING");
 
@@ -93,7 +93,7 @@ final class StallWatch {
         io.progress().stalled =
                 Optional.of(Reason.of(StepObstacle.SAID, silences)).filter(any -> !silences.isEmpty());
         if (!ended.isDone()) {
-            io.context().time().after(INTERVAL_NANOS, () -> io.context().inbox().execute(this::look));
+            io.context().time().after(INTERVAL, () -> io.context().inbox().execute(this::look));
         }
     }
 }

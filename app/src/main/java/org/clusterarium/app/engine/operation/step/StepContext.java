@@ -15,7 +15,6 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.NodeRoutes;
 import org.clusterarium.app.engine.operation.OperationContext;
-import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
 import org.clusterarium.app.engine.operation.ServerRole;
@@ -23,6 +22,7 @@ import org.clusterarium.app.engine.operation.Throttle;
 import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.app.engine.operation.verify.ServerReader;
 import org.clusterarium.app.engine.operation.verify.TargetWatch;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateTuning;
@@ -93,7 +93,7 @@ public final class StepContext {
         this.options = options;
         this.routes = capabilities.routes(now, plan, servers.secrets());
         // the checks wait in threads of their own
-        ServerReader reader = new ServerReader(hangs, routes, StepTime.REAL);
+        ServerReader reader = new ServerReader(hangs, routes, Time.REAL);
         targets = new TargetWatch(
                 reader, this::replicasOf, behind, options.accepted().contains(Harm.EVICT));
     }
@@ -266,7 +266,7 @@ public final class StepContext {
                 .map(SlotMove::slots));
     }
 
-    StepTime time() {
+    Time time() {
         return servers.time();
     }
 

@@ -178,7 +178,7 @@ public final class StepIo {
         Duration left = asked.untilOverdue(elapsed());
         if (!hasOverdueAlarm && asked.firstOpen().isPresent() && left.isPositive()) {
             hasOverdueAlarm = true;
-            context.time().after(left.toNanos(), () -> context.inbox().execute(this::renewOverdueAlarm));
+            context.time().after(left, () -> context.inbox().execute(this::renewOverdueAlarm));
         }
     }
 
@@ -191,7 +191,10 @@ public final class StepIo {
     List<NodeReply> askWithTimeout(List<Question> questions) {
         return awaitAll(questions.stream()
                 .map(question -> context.time()
-                        .within(REPLY_TIMEOUT_MILLIS, send(question).copy(), LATE_REPLY))
+                        .within(
+                                Duration.ofMillis(REPLY_TIMEOUT_MILLIS),
+                                send(question).copy(),
+                                LATE_REPLY))
                 .toList());
     }
 
@@ -374,7 +377,7 @@ public final class StepIo {
 
     private CompletableFuture<Void> alarm(Duration pause) {
         CompletableFuture<Void> alarm = new CompletableFuture<>();
-        context.time().after(pause.toNanos(), () -> alarm.complete(null));
+        context.time().after(pause, () -> alarm.complete(null));
         return alarm;
     }
 

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
-import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.verify.FormatProbe;
 import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.app.engine.operation.verify.ServerReader;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
@@ -45,7 +45,7 @@ final class VerifiedMoveStep implements Step {
     VerifiedMoveStep(StepContext context, PlanStep.MoveSlots step) {
         this.context = context;
         move = step.move();
-        reader = new ServerReader(context.gateway(), context.routes(), StepTime.REAL);
+        reader = new ServerReader(context.gateway(), context.routes(), Time.REAL);
     }
 
     private Step part(SlotSet slots, IntToLongFunction keysInSlot) {

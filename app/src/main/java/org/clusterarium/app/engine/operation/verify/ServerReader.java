@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.operation.NodeRoutes;
-import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -32,7 +32,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param routes where the nodes are
  * @param time the clock for waiting. In a simulation, no reply comes unless the waiting thread lets time pass
  */
-public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime time) {
+public record ServerReader(ClusterGateway gateway, NodeRoutes routes, Time time) {
 
     /** This program itself closes the connections to a new Sentinel up to twice, while it finds the login. */
     private static final int RETRIES = 2;

@@ -20,9 +20,9 @@ import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.history.HistoryStore;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
-import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
@@ -60,7 +60,7 @@ class RecorderTest {
     private Path folder;
 
     private final List<String> complaints = new CopyOnWriteArrayList<>();
-    private final long start = WallClock.micros() - MINUTE;
+    private final long start = Time.REAL.nowMicros() - MINUTE;
     private RemoteSession session;
 
     @BeforeEach

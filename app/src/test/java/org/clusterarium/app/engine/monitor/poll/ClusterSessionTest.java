@@ -12,6 +12,7 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -216,7 +217,7 @@ class ClusterSessionTest {
                 new ClusterSession.Identity("test", DeploymentKind.REMOTE, Optional.empty(), new RecordedTimeline()),
                 gateway,
                 PollPlan.of(List.of(seed), rhythm),
-                () -> System.currentTimeMillis() * 1_000,
+                Time.REAL,
                 () -> Surroundings.REMOTE);
         session.start();
         return session;

@@ -17,6 +17,7 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -79,7 +80,7 @@ class HeartbeatTest {
                 TopologyPoller poller = new TopologyPoller(
                         gateway,
                         PollPlan.of(cluster.addresses(), QUICK),
-                        clock::get,
+                        Time.realWith(clock::get),
                         () -> Surroundings.REMOTE,
                         polls::add)) {
             poller.hideWhile(() -> true);

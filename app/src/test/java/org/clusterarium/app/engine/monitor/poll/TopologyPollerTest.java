@@ -14,6 +14,7 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -68,7 +69,7 @@ class TopologyPollerTest {
                 TopologyPoller poller = new TopologyPoller(
                         gateway,
                         PollPlan.of(cluster.addresses(), QUICK),
-                        () -> System.nanoTime() / 1_000,
+                        Time.realWith(() -> System.nanoTime() / 1_000),
                         () -> Surroundings.REMOTE,
                         polls::add)) {
             poller.start();
@@ -93,7 +94,7 @@ class TopologyPollerTest {
                 TopologyPoller poller = new TopologyPoller(
                         gateway,
                         PollPlan.of(cluster.addresses(), new PollRhythm(never, never, never, never)),
-                        () -> System.nanoTime() / 1_000,
+                        Time.realWith(() -> System.nanoTime() / 1_000),
                         lab::get,
                         polls::add)) {
             poller.start();

@@ -23,6 +23,7 @@ import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
 import org.clusterarium.app.engine.operation.run.OperationService;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
@@ -574,7 +575,8 @@ class WatchedOutagesTest {
                         ConnectionMode.OBSERVE,
                         SecretSupplier.NONE,
                         GatewayLimits.DEFAULT.withCommandTimeout(Duration.ofMinutes(10)))) {
-            SentinelSurvey survey = new SentinelSurvey(gateway, gateway::routes, Optional.empty(), () -> 0L);
+            SentinelSurvey survey =
+                    new SentinelSurvey(gateway, gateway::routes, Optional.empty(), Time.realWith(() -> 0L));
             RedisProcess hanging = group.sentinels().getLast();
             SentinelReports before = new SentinelReports(
                     List.of(SentinelReports.SentinelReport.silent(hanging.address(), Optional.empty())));

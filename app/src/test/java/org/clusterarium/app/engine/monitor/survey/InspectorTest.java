@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.deployment.AddressMap;
@@ -198,7 +199,7 @@ class InspectorTest {
     }
 
     private static ClusterSurvey look(ServerGateway gateway, List<NodeAddress> seeds, Set<Measure> measures) {
-        return new Inspector(gateway.forPolling(), AddressMap.EMPTY, WallClock::micros).at(seeds, Map.of(), measures);
+        return new Inspector(gateway.forPolling(), AddressMap.EMPTY, Time.REAL).at(seeds, Map.of(), measures);
     }
 
     private static ServerGateway observer() {

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -69,9 +70,10 @@ class MasterProbesTest {
 
     @Test
     void aServerThatFallsSilentDuringACheckDoesNotEndTheCheck() {
-        NodeQueries questions = new NodeQueries(new Silent(), ExchangeListener.NONE);
+        NodeQueries questions = new NodeQueries(new Silent(), Time.REAL, ExchangeListener.NONE);
 
-        assertThat(new AclProbes(questions, NodeAddress.of("127.0.0.1", 6379)).hasDeniedWrites(Duration.ofMinutes(1)))
+        assertThat(new AclProbes(questions, Time.REAL, NodeAddress.of("127.0.0.1", 6379))
+                        .hasDeniedWrites(Duration.ofMinutes(1)))
                 .isFalse();
     }
 

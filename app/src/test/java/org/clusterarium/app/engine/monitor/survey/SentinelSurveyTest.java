@@ -17,6 +17,7 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.support.RespServer;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -37,7 +38,8 @@ class SentinelSurveyTest {
             ConnectionMode.OBSERVE,
             node -> Optional.of(NodeSecret.of("", "sesame".toCharArray())),
             GatewayLimits.DEFAULT));
-    private final SentinelSurvey survey = new SentinelSurvey(gateway, gateway::routes, Optional.empty(), () -> 0L);
+    private final SentinelSurvey survey =
+            new SentinelSurvey(gateway, gateway::routes, Optional.empty(), Time.realWith(() -> 0L));
 
     @AfterEach
     void close() {
@@ -62,7 +64,8 @@ class SentinelSurveyTest {
     void aLoginThatASentinelRefusesIsTriedAgainAfterMinutesOnly() {
         List<String> heard = Collections.synchronizedList(new ArrayList<>());
         AtomicLong now = new AtomicLong();
-        SentinelSurvey patient = new SentinelSurvey(gateway, gateway::routes, Optional.empty(), now::get);
+        SentinelSurvey patient =
+                new SentinelSurvey(gateway, gateway::routes, Optional.empty(), Time.realWith(now::get));
         try (RespServer sentinel = new RespServer(() -> words -> {
             heard.add(words.getFirst());
             return new RespServer.Failure(
@@ -105,7 +108,7 @@ class SentinelSurveyTest {
                 }
             });
             gateway.logIn(server.address(), Optional.empty());
-            List<NodeAddress> found = new SentinelFinder(gateway).at(List.of(server.address()));
+            List<NodeAddress> found = new SentinelFinder(gateway, Time.REAL).at(List.of(server.address()));
             isOver.set(true);
             assertThat(found)
                     .containsExactly(new NodeAddress("localhost", liar.address().port(), 0));
@@ -145,7 +148,8 @@ class SentinelSurveyTest {
                     gate.get().join();
                     return reply.apply(words);
                 })) {
-            SentinelSurvey watch = new SentinelSurvey(patient, patient::routes, Optional.empty(), now::get);
+            SentinelSurvey watch =
+                    new SentinelSurvey(patient, patient::routes, Optional.empty(), Time.realWith(now::get));
             SentinelReports first = watch.of(List.of(quick.address(), slow.address()), SentinelReports.EMPTY);
             gate.set(new CompletableFuture<>());
             now.set(2);

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -22,14 +23,15 @@ class SentinelTrialsTest {
 
     @Test
     void aServerThatAnswersEverythingNamesTheMissingRight() {
-        assertThat(SentinelTrials.ask(new DeniesSlaveOf(new AtomicInteger(Integer.MAX_VALUE)), List.of(SERVER)))
+        assertThat(SentinelTrials.ask(
+                        new DeniesSlaveOf(new AtomicInteger(Integer.MAX_VALUE)), Time.REAL, List.of(SERVER)))
                 .containsEntry(SERVER, new PromotionCheck("watcher", Set.of("slaveof"), Set.of(), false));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 6})
     void aServerThatFallsSilentDuringTheCheckHasNoResult(int answers) {
-        assertThat(SentinelTrials.ask(new DeniesSlaveOf(new AtomicInteger(answers)), List.of(SERVER)))
+        assertThat(SentinelTrials.ask(new DeniesSlaveOf(new AtomicInteger(answers)), Time.REAL, List.of(SERVER)))
                 .isEmpty();
     }
 

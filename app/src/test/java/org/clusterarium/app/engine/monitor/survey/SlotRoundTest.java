@@ -19,6 +19,7 @@ import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
 import org.clusterarium.app.engine.monitor.survey.SlotMeasurement.TrafficSample;
 import org.clusterarium.app.engine.monitor.survey.SlotRound.SlotBoard;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.support.DatabaseCluster;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -80,7 +81,7 @@ class SlotRoundTest {
                         new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             NodeAddress first = cluster.addresses().get(0);
             SlotMeasurement slots = new SlotMeasurement(
-                    new NodeQueries(gateway.forPolling(), ExchangeListener.NONE), first, SlotSet.ALL);
+                    new NodeQueries(gateway.forPolling(), Time.REAL, ExchangeListener.NONE), first, SlotSet.ALL);
             SlotSet asked = SlotSet.ofSlots(List.of(slot));
             assertThat(slots.count(asked)).hasValue(Map.of(slot, 0L));
             cluster.put(1, "{tag}second");
@@ -139,7 +140,8 @@ class SlotRoundTest {
             clock.addAndGet(nanos);
             server.bytesPerSlot += 600;
         });
-        SlotMeasurement slots = new SlotMeasurement(new NodeQueries(server, ExchangeListener.NONE), A, half(0));
+        SlotMeasurement slots =
+                new SlotMeasurement(new NodeQueries(server, Time.REAL, ExchangeListener.NONE), A, half(0));
 
         assertThat(slots.take(Set.of(Measure.TRAFFIC), sample).traffic().orElseThrow())
                 .hasSize(HashSlot.COUNT / 2)
@@ -169,7 +171,7 @@ class SlotRoundTest {
                 // nothing is open
             }
         };
-        NodeQueries questions = new NodeQueries(silent, ExchangeListener.NONE);
+        NodeQueries questions = new NodeQueries(silent, Time.REAL, ExchangeListener.NONE);
         List<NodeCommand> many = Collections.nCopies(10_000, NodeCommand.of("PING"));
         assertThat(questions.ask(A, many)).isEmpty();
         assertThat(questions.ask(A, 0, many)).isEmpty();
@@ -188,7 +190,8 @@ class SlotRoundTest {
     void mastersAreAskedInTurnsAndNoneAfterTheLastRound() {
         Accountant server = new Accountant(true);
         List<SlotRound.Owner> owners = List.of(new SlotRound.Owner(A, half(0)), new SlotRound.Owner(B, half(1)));
-        SlotRound round = new SlotRound(new SlotBoard(Measure.KEYS), server, RequestPace.FREE, nowMicros::get);
+        SlotRound round =
+                new SlotRound(new SlotBoard(Measure.KEYS), server, RequestPace.FREE, Time.realWith(nowMicros::get));
 
         round.walk(owners, () -> server.asked.size() < 4);
 
@@ -223,7 +226,7 @@ class SlotRoundTest {
     }
 
     private void walk(ClusterGateway gateway, SlotBoard board, List<SlotRound.Owner> owners) {
-        new SlotRound(board, gateway, RequestPace.FREE, nowMicros::get).walk(owners, () -> true);
+        new SlotRound(board, gateway, RequestPace.FREE, Time.realWith(nowMicros::get)).walk(owners, () -> true);
     }
 
     /** Answers CLUSTER SLOT-STATS as Redis 8.2 does, with or without {@code cluster-slot-stats-enabled}. */

@@ -19,10 +19,10 @@ import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.operation.NodeRoutes;
 import org.clusterarium.app.engine.operation.OperationContext;
-import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.app.engine.operation.verify.ServerReader;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -227,7 +227,7 @@ class SlotHandoverTest {
         NodeId target = id(1);
         try (ServerGateway real = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             ServerReader reader =
-                    new ServerReader(real, new NodeRoutes(view(), List.of(), SecretSupplier.NONE), StepTime.REAL);
+                    new ServerReader(real, new NodeRoutes(view(), List.of(), SecretSupplier.NONE), Time.REAL);
             MoveCheck check = new MoveCheck(reader, new SlotMove(id(0), target, SlotSet.ofSlots(List.of(0))), 1);
             check.begin(List.of(), new HashSet<>());
             move((line, send) -> send.get());

@@ -1,13 +1,15 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.clusterarium.app.engine.operation.OperationContext.StepTime;
+import org.clusterarium.app.engine.time.Time;
 
 /** A time that passes as the test says. */
-final class ManualTime implements StepTime {
+final class ManualTime implements Time {
     private record Alarm(long nanos, Runnable task) implements Comparable<Alarm> {
         @Override
         public int compareTo(Alarm other) {
@@ -33,18 +35,32 @@ final class ManualTime implements StepTime {
     }
 
     @Override
-    public void after(long nanos, Runnable task) {
-        alarms.add(new Alarm(now + nanos, task));
+    public long nowMicros() {
+        return TimeUnit.NANOSECONDS.toMicros(now);
     }
 
     @Override
-    public <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer, T otherwise) {
-        after(TimeUnit.MILLISECONDS.toNanos(millis), () -> answer.complete(otherwise));
-        return answer;
+    public void after(Duration pause, Runnable task) {
+        alarms.add(new Alarm(now + pause.toNanos(), task));
     }
 
     @Override
-    public Runnable next(BlockingQueue<Runnable> inbox) {
+    public Task start(String name, Runnable blockingWork) {
+        throw new IllegalStateException("no step starts a thread");
+    }
+
+    @Override
+    public <T> T await(CompletionStage<T> reply) {
+        throw new IllegalStateException("no step blocks");
+    }
+
+    @Override
+    public <T> Optional<T> poll(BlockingQueue<T> inbox, Duration limit) {
+        throw new IllegalStateException("no step blocks");
+    }
+
+    @Override
+    public <T> T next(BlockingQueue<T> inbox) {
         throw new IllegalStateException("no runner asks");
     }
 }

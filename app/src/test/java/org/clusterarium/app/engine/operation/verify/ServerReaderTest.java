@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.operation.NodeRoutes;
-import org.clusterarium.app.engine.operation.OperationContext.StepTime;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -43,7 +43,7 @@ class ServerReaderTest {
 
     private static NodeReply askAfter(int losses) {
         NodeRoutes routes = new NodeRoutes(ClusterTopology.EMPTY, List.of(), SecretSupplier.NONE);
-        return new ServerReader(new Closing(new AtomicInteger(losses)), routes, StepTime.REAL)
+        return new ServerReader(new Closing(new AtomicInteger(losses)), routes, Time.REAL)
                 .require(new NodeAddress("127.0.0.1", 26379, 0), NodeCommand.of("PING"));
     }
 }
