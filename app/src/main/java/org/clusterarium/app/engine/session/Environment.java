@@ -304,7 +304,7 @@ public record Environment(
 
     /** The stored record of which servers outside clusters belong together. */
     public KnownServers knownServers() {
-        return KnownServers.in(stateFolder());
+        return KnownServers.in(stateFolder(), Time.REAL);
     }
 
     /** The folder with the server event history of each connection. */

@@ -183,7 +183,7 @@ public record Session(
     }
 
     public StoredFactsReader storedFacts(KnownServers known) {
-        return new StoredFactsReader(gateway.forPolling(), gateway.routes(), secrets, known);
+        return new StoredFactsReader(gateway.forPolling(), gateway.routes(), secrets, known, Time.REAL);
     }
 
     /** Looks for the servers that an earlier survey has seen with these, and that none lists now. Finds none in a cluster. Blocks. */

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterarium.app.engine.time.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,17 +35,18 @@ public final class KnownServers {
     private static final Pattern SERVER = Pattern.compile("(\\S+)@([0-9]{1,12})");
 
     private final Path file;
-    private final Clock clock;
+    private final InstantSource clock;
 
     /** @param file need not exist */
-    public KnownServers(Path file, Clock clock) {
+    public KnownServers(Path file, InstantSource clock) {
         this.file = file;
         this.clock = clock;
     }
 
     /** The servers that are noted in this folder of the program's state. */
-    public static KnownServers in(Path stateFolder) {
-        return new KnownServers(stateFolder.resolve("servers.txt"), Clock.systemUTC());
+    public static KnownServers in(Path stateFolder, Time time) {
+        return new KnownServers(
+                stateFolder.resolve("servers.txt"), () -> Instant.EPOCH.plus(time.nowMicros(), ChronoUnit.MICROS));
     }
 
     /** The other servers that were seen together with one of these within a day. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.app.engine.storage.KnownServers;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
@@ -241,7 +242,7 @@ class UnlistedServersTest {
         missed.ask("REPLICAOF", "NO", "ONE");
         Await.until(
                 "the master has dropped it", () -> group.server(0).ask("INFO").contains("connected_slaves:0"));
-        KnownServers.in(folder.resolve("state")).note(List.of(master));
+        KnownServers.in(folder.resolve("state"), Time.REAL).note(List.of(master));
         commands.execute("cluster", "check", master, "--user", "dba");
         assertThat(commands.said()).contains("Server " + name(missed) + " is missing");
 

@@ -201,7 +201,7 @@ final class WatchedDeployment {
             historyRead = Optional.of(read(history -> RecordedDay.read(history, name(), now)));
         }
         Optional<RecordedDay> read =
-                historyRead.filter(CompletableFuture::isDone).map(CompletableFuture::join);
+                historyRead.filter(CompletableFuture::isDone).map(CompletableFuture::resultNow);
         read.ifPresent(recorded -> {
             historyRead = Optional.empty();
             log.remember(recorded);

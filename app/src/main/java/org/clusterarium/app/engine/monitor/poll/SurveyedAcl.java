@@ -43,7 +43,7 @@ final class SurveyedAcl {
             return;
         }
         lastRun = run;
-        ClusterObservation seen = run.get().result().join().observation();
+        ClusterObservation seen = run.get().result().resultNow().observation();
         for (NodeId node : seen.facts().keySet()) {
             if (seen.settingsOf(node).isEmpty()) {
                 // a server that was busy has told no settings, so the earlier ones still count

@@ -71,7 +71,8 @@ record SessionFiles(SessionAccess session, OperationJournals journals) {
                 session.gateway().forPolling(),
                 session.guide().routes(),
                 session.secrets(),
-                KnownServers.in(journals.stateFolder()));
+                KnownServers.in(journals.stateFolder(), session.time()),
+                session.time());
     }
 
     private boolean isLab() {

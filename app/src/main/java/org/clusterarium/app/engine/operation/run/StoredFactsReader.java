@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.storage.KnownServers;
+import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -28,7 +29,8 @@ import org.clusterarium.model.topology.NodeAddress;
  *
  * @param watcher asks servers at their reachable addresses
  */
-public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, SecretSupplier secrets, KnownServers known) {
+public record StoredFactsReader(
+        ClusterGateway watcher, AddressMap routes, SecretSupplier secrets, KnownServers known, Time time) {
     /**
      * The replicas that were seen earlier, and that no master lists now.
      *
@@ -109,7 +111,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
             silent.add(server);
             return;
         }
-        NodeReply reply = watcher.ask(address, NodeCommand.of("INFO", "replication"));
+        NodeReply reply = time.await(watcher.send(address, NodeCommand.of("INFO", "replication")));
         if (reply instanceof NodeReply.Unreachable) {
             silent.add(server);
         }

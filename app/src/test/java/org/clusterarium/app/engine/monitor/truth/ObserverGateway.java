@@ -1,5 +1,7 @@
 package org.clusterarium.app.engine.monitor.truth;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,14 +9,23 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.app.engine.connect.ExchangeListener.Exchange;
 import org.clusterarium.app.engine.connect.GatewayClosedException;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret;
+import org.clusterarium.app.engine.connect.SessionGateway;
+import org.clusterarium.app.engine.connect.Subscription;
 import org.clusterarium.embeddednode.core.NodeRandom;
+import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
@@ -28,9 +39,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A gateway that reaches simulated nodes as the program reaches remote ones: over the network, with the timeouts and reconnects of the real transport. It does not
- * compare the identities of servers. Its faults hit only its own traffic. For one thread at a time.
+ * compare the identities of servers, knows no host names, and logs in with the password of the simulation. Its faults hit only its own traffic. For one thread at a time.
  */
-public final class ObserverGateway implements ClusterGateway {
+public final class ObserverGateway implements SessionGateway {
     private static final GatewayLimits LIMITS = GatewayLimits.REMOTE;
     private static final long CONNECT_MICROS = micros(LIMITS.connectTimeout());
     private static final long COMMAND_MICROS = micros(LIMITS.commandTimeout());
@@ -45,13 +56,17 @@ public final class ObserverGateway implements ClusterGateway {
 
     private final Simulation simulation;
     private final Timer timer;
+    private final ExchangeListener listener;
     private final NodeRandom random;
     private final Map<String, ObserverRoute> routes = new HashMap<>();
     private final Map<String, Link> links = new HashMap<>();
     private final Set<String> reached = new HashSet<>();
     private final List<ObserverSocket> sockets = new ArrayList<>();
+    private final Set<String> withoutLogin = new HashSet<>();
     private final CommandCount count = new CommandCount();
     private Runnable onConnectionLost = () -> {};
+    private AddressMap addresses = AddressMap.EMPTY;
+    private long exchanges;
     private boolean isClosed;
 
     /** Runs a task of the observing program later in virtual time. */
@@ -62,13 +77,14 @@ public final class ObserverGateway implements ClusterGateway {
 
     /** @param seed of the delays of its packets */
     public ObserverGateway(Simulation simulation, long seed) {
-        this(simulation, seed, simulation::after);
+        this(simulation, seed, simulation::after, ExchangeListener.NONE);
     }
 
     /** @param timer delivers every reply and timeout, so it can hold them back while the program is suspended */
-    public ObserverGateway(Simulation simulation, long seed, Timer timer) {
+    public ObserverGateway(Simulation simulation, long seed, Timer timer, ExchangeListener listener) {
         this.simulation = simulation;
         this.timer = timer;
+        this.listener = listener;
         this.random = new NodeRandom(seed);
     }
 
@@ -96,6 +112,84 @@ public final class ObserverGateway implements ClusterGateway {
     @Override
     public ConnectionMode mode() {
         return ConnectionMode.OBSERVE;
+    }
+
+    @Override
+    public void switchTo(ConnectionMode newMode) {
+        if (newMode != mode()) {
+            throw new IllegalArgumentException("An observer changes nothing");
+        }
+    }
+
+    @Override
+    public AddressMap routes() {
+        return addresses;
+    }
+
+    /** Simulated nodes are where they announce themselves, so the map changes no address. */
+    @Override
+    public void routes(AddressMap newRoutes) {
+        addresses = newRoutes;
+    }
+
+    @Override
+    public boolean isBalanced(NodeAddress reachable) {
+        return false;
+    }
+
+    @Override
+    public ClusterGateway forPolling() {
+        return this;
+    }
+
+    @Override
+    public ClusterGateway forSteps() {
+        return this;
+    }
+
+    @Override
+    public ClusterGateway onKeys() {
+        return this;
+    }
+
+    @Override
+    public ClusterGateway typed(Function<NodeCommand, Set<String>> traits) {
+        throw new IllegalStateException("Nobody types in a simulation");
+    }
+
+    @Override
+    public long download(NodeAddress node, OutputStream sink) throws IOException {
+        throw new IOException("The data of a simulated node cannot be downloaded.");
+    }
+
+    @Override
+    public void logIn(NodeAddress server, Optional<NodeSecret> secret) {
+        if (secret.isPresent()) {
+            throw new IllegalArgumentException("A simulation has only one password");
+        }
+        if (withoutLogin.add(server.hostAndPort()) && simulation.password().isPresent()) {
+            reconnect(server);
+        }
+    }
+
+    @Override
+    public void logInAsUsual(NodeAddress server) {
+        if (withoutLogin.remove(server.hostAndPort()) && simulation.password().isPresent()) {
+            reconnect(server);
+        }
+    }
+
+    @Override
+    public Optional<Subscription> subscribe(
+            NodeAddress server, NodeCommand command, BiConsumer<String, String> onMessage) {
+        if (isClosed || !CommandPolicy.permits(mode(), command)) {
+            throw new CommandRefusedException(command, mode());
+        }
+        listener.sendingAll(List.of(Exchange.poll(++exchanges, mode(), server, command)));
+        Connection own = connect(server, GREETING);
+        ObserverSubscription subscription = new ObserverSubscription(own.socket(), timer, onMessage);
+        var unused = own.ready().thenRun(() -> subscription.begin(command));
+        return Optional.of(subscription);
     }
 
     @Override
@@ -135,8 +229,8 @@ public final class ObserverGateway implements ClusterGateway {
     }
 
     @Override
-    public void setOnConnectionLost(Runnable listener) {
-        onConnectionLost = listener;
+    public void setOnConnectionLost(Runnable onLoss) {
+        onConnectionLost = onLoss;
     }
 
     @Override
@@ -160,7 +254,12 @@ public final class ObserverGateway implements ClusterGateway {
         if (isClosed) {
             return CompletableFuture.failedFuture(new GatewayClosedException());
         }
+        List<Exchange> all = commands.stream()
+                .map(command -> Exchange.poll(++exchanges, mode(), node, command))
+                .toList();
+        listener.sendingAll(all);
         return send.get().thenApply(replies -> {
+            listener.answeredAll(all, replies);
             count.answered(node, commands, true, replies.size());
             return replies;
         });
@@ -177,7 +276,7 @@ public final class ObserverGateway implements ClusterGateway {
         return new Connection(
                 socket,
                 socket.open(simulation.network(), node, random, CONNECT_MICROS)
-                        .thenCompose(opened -> opened.isOk() ? logIn(socket) : done(opened))
+                        .thenCompose(opened -> opened.isOk() ? authenticate(node, socket) : done(opened))
                         .thenCompose(login -> login.isOk() ? greet(socket, greeting) : done(login))
                         .thenApply(outcome -> {
                             if (!outcome.isOk()) {
@@ -187,9 +286,10 @@ public final class ObserverGateway implements ClusterGateway {
                         }));
     }
 
-    private CompletableFuture<NodeReply> logIn(ObserverSocket socket) {
+    private CompletableFuture<NodeReply> authenticate(NodeAddress node, ObserverSocket socket) {
         return simulation
                 .password()
+                .filter(any -> !withoutLogin.contains(node.hostAndPort()))
                 .map(password -> socket.exchange(List.of(NodeCommand.of("AUTH", password)), COMMAND_MICROS)
                         .thenApply(List::getFirst))
                 .orElseGet(() -> done(NodeReply.Text.OK));

@@ -64,13 +64,18 @@ final class ObserverSocket {
                 .map(command -> new CompletableFuture<NodeReply>())
                 .toList();
         expected.addAll(replies);
+        write(commands);
+        timer.after(timeoutMicros, () -> replies.forEach(reply -> reply.complete(NO_ANSWER)));
+        return replies.getLast()
+                .thenApply(last -> replies.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Sends commands whose replies count as pushes. */
+    void write(List<NodeCommand> commands) {
         List<byte[][]> words = commands.stream()
                 .map(command -> command.arguments().toArray(byte[][]::new))
                 .toList();
         toNode(wire -> wire.send(end, words));
-        timer.after(timeoutMicros, () -> replies.forEach(reply -> reply.complete(NO_ANSWER)));
-        return replies.getLast()
-                .thenApply(last -> replies.stream().map(CompletableFuture::join).toList());
     }
 
     /** The listener gets what the node sends without being asked. */
