@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SlowWriter {
     private static final long GAP_MICROS = 400_000;
     private static final long MOVED_SLOT_GAP_MICROS = 1_500_000;
-    private static final long TIMEOUT_MICROS = 2_000_000;
+    static final long TIMEOUT_MICROS = 2_000_000;
 
     private final Site site;
     private final Simulation simulation;

@@ -32,6 +32,7 @@ final class Truth {
     static final long CLOCK_MICROS = 20_000;
 
     private static final byte[][] PING = {SlotClass.bytes("PING")};
+    private static final byte[][] HELLO = {SlotClass.bytes("PUBLISH"), SlotClass.bytes("__sentinel__:hello"), {}};
     private static final Pattern SENTINEL_ID = Pattern.compile("(?m)^sentinel myid ([0-9a-f]{40})$");
 
     /**
@@ -207,12 +208,17 @@ final class Truth {
         } else {
             paused.remove(node);
         }
-        // Outside a cluster, peers are clients, so a server that holds back their PING or refuses it is lost to them.
         boolean isLost = running == null
                 || outOfReach.contains(node)
                 || (!site.shape.isCluster()
-                        && running.refusal(PING, now + node.host().clockAheadMicros()) != null);
+                        && failsPing(running, now + node.host().clockAheadMicros()));
         losses.computeIfAbsent(node, any -> new Losses()).note(isLost, now);
+    }
+
+    /** Outside a cluster, peers are clients. A Sentinel's PING also waits behind its hello message, which a pause of writes holds back. */
+    private boolean failsPing(Inspection server, long clockMicros) {
+        return server.refusal(PING, clockMicros) != null
+                || (site.shape.kind() == Shape.Kind.SENTINELS && server.refusal(HELLO, clockMicros) != null);
     }
 
     List<SlotClass> classes() {
@@ -280,7 +286,8 @@ final class Truth {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** Whether at some time in the span the node was down or stopped, or some peer or Sentinel may not have reached it in time. */
+    /** Whether at some time in the span the node was down or stopped, or some peer or Sentinel may not have reached it in time. A witness can
+     * also be wrong by a fault of its own, such as a clock that jumps; that does not count. */
     boolean wasLostToAPeer(NodeAddress server, long fromMicros, long toMicros) {
         Losses of = losses.get(site.nodeAt(server));
         return of != null && of.overlap(fromMicros, toMicros);
