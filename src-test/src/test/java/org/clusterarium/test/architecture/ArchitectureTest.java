@@ -60,6 +60,7 @@ class ArchitectureTest {
     static List<ArchRule> houseRules() {
         return List.of(
                 PackageRules.pure(PURE_PACKAGES),
+                TimeRule.ofMonitor(),
                 PackageRules.baseOnly(ROOT + "model.."),
                 PackageRules.ignorantOf(
                         ROOT + "embeddednode..", ROOT + "simulator..", ROOT + "views..", ROOT + "app..", "javafx.."),
@@ -109,6 +110,9 @@ class ArchitectureTest {
                 PackageRules.pure(SAMPLE + "pure.thread"),
                 PackageRules.pure(SAMPLE + "pure.socket"),
                 PackageRules.pure(SAMPLE + "pure.random"),
+                TimeRule.of(SAMPLE + "pure.clock.*"),
+                TimeRule.of(SAMPLE + "pure.thread.*"),
+                TimeRule.of(SAMPLE + "waiting.*"),
                 PackageRules.baseOnly(SAMPLE + "basement.."),
                 PackageRules.ignorantOf(SAMPLE + "basement..", "io.netty.."),
                 PackageRules.onlyUsedIn("io.netty..", SAMPLE + "pure.."),
