@@ -40,7 +40,33 @@ public record IncidentDocument(
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).truncatedTo(ChronoUnit.MILLIS);
     }
 
-    record Fact(String kind, Instant time, String text, Optional<Instant> until) {}
+    record Fact(
+            String kind,
+            Instant time,
+            String text,
+            Optional<Instant> until,
+            Optional<Long> writes,
+            Optional<Instant> after,
+            Optional<Instant> before) {
+        static Fact of(IncidentFact fact, String text) {
+            OptionalLong none = OptionalLong.empty();
+            OptionalLong after = switch (fact) {
+                case IncidentFact.WritesLost lost -> lost.afterMicros();
+                case IncidentFact.WritesMayBeLost doubt -> doubt.afterMicros();
+                default -> none;
+            };
+            Optional<IncidentFact.WritesLost> loss =
+                    fact instanceof IncidentFact.WritesLost lost ? Optional.of(lost) : Optional.empty();
+            return new Fact(
+                    WireNames.of(fact),
+                    instant(fact.timeMicros()),
+                    text,
+                    instant(fact instanceof IncidentFact.Lasting lasting ? lasting.untilMicros() : none),
+                    loss.map(IncidentFact.WritesLost::writes),
+                    instant(after),
+                    loss.map(lost -> instant(lost.beforeMicros())));
+        }
+    }
 
     /** The answer of {@code incident list} and {@code incident show}. */
     public record ListDocument(List<IncidentDocument> incidents) {}
@@ -66,10 +92,7 @@ public record IncidentDocument(
     private static IncidentDocument of(String deployment, Incident incident, IncidentWords words) {
         List<Fact> facts = new ArrayList<>();
         for (IncidentWords.Line line : words.lines(incident)) {
-            IncidentFact fact = incident.facts().get(facts.size());
-            OptionalLong until =
-                    fact instanceof IncidentFact.Lasting lasting ? lasting.untilMicros() : OptionalLong.empty();
-            facts.add(new Fact(WireNames.of(fact), instant(fact.timeMicros()), line.text(), instant(until)));
+            facts.add(Fact.of(incident.facts().get(facts.size()), line.text()));
         }
         return new IncidentDocument(
                 id(incident),

@@ -1,8 +1,10 @@
 package org.clusterarium.model.deployment;
 
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.clusterarium.model.loss.Reading;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.NodeId;
 
@@ -22,6 +24,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param copying whether a replica is receiving a full copy of its master; its link counts as down until that is complete
  * @param obstacles why it may refuse writes of clients, if it is a master
  * @param runId identifies the process that answered last; empty if unknown, as in recordings
+ * @param writes the evidence about lost writes in its last answer; empty if it gave none, and in recordings
  */
 public record NodeStatus(
         NodeId id,
@@ -37,12 +40,47 @@ public record NodeStatus(
         String version,
         boolean copying,
         Set<WriteObstacle> obstacles,
-        @RecordCodec.Unsaved String runId) {
+        @RecordCodec.Unsaved String runId,
+        @RecordCodec.Unsaved Optional<Reading> writes) {
     /** Lag that a busy master's replica may show between two INFO replies; redis' replication backlog is 1 MiB by default. */
     public static final long NORMAL_LAG_BYTES = 1 << 20;
 
     public NodeStatus {
         obstacles = Set.copyOf(obstacles);
+    }
+
+    /** The status of a node without evidence about lost writes. */
+    public NodeStatus(
+            NodeId id,
+            ProcessState process,
+            boolean reachable,
+            long asOfMicros,
+            long keys,
+            long usedMemoryBytes,
+            double opsPerSecond,
+            long replicationOffset,
+            OptionalLong lagBytes,
+            boolean masterLinkUp,
+            String version,
+            boolean copying,
+            Set<WriteObstacle> obstacles,
+            String runId) {
+        this(
+                id,
+                process,
+                reachable,
+                asOfMicros,
+                keys,
+                usedMemoryBytes,
+                opsPerSecond,
+                replicationOffset,
+                lagBytes,
+                masterLinkUp,
+                version,
+                copying,
+                obstacles,
+                runId,
+                Optional.empty());
     }
 
     /** The status of a node that refuses no writes. */
@@ -122,7 +160,8 @@ public record NodeStatus(
                 version,
                 false,
                 Set.of(),
-                runId);
+                runId,
+                writes);
     }
 
     /** Returns a copy with one more obstacle. */
@@ -143,7 +182,8 @@ public record NodeStatus(
                 version,
                 copying,
                 all,
-                runId);
+                runId,
+                writes);
     }
 
     /** Returns a copy without the figures that change between polls, such as times, counts and offsets. */

@@ -109,7 +109,9 @@ public final class MasterScope {
                         : isConcernedBy(fact))
                 .toList();
         if (facts.stream()
-                .allMatch(fact -> fact instanceof IncidentFact.NotWatched || fact instanceof IncidentFact.Gap)) {
+                .allMatch(fact -> fact instanceof IncidentFact.NotWatched
+                        || fact instanceof IncidentFact.Gap
+                        || isGeneralAnswer(fact))) {
             return Optional.empty();
         }
         boolean isOutageOfOthers =
@@ -129,8 +131,16 @@ public final class MasterScope {
                 .anyMatch(fact -> fact.timeMicros() == micros && isConcernedBy(fact));
     }
 
+    /** Whether a fact is an answer about the writes of all masters, or says that one has lost none. It gives no master an incident. */
+    private static boolean isGeneralAnswer(IncidentFact fact) {
+        return fact instanceof IncidentFact.NoWritesLost
+                || fact instanceof IncidentFact.WritesMayBeLost doubt
+                        && doubt.master().isEmpty();
+    }
+
     private static boolean isOutage(IncidentFact fact) {
         return fact instanceof IncidentFact.WritesRefused
+                || fact instanceof IncidentFact.WritesLost
                 || (fact instanceof IncidentFact.NewFinding found
                         && found.finding().state() == HealthState.OUTAGE);
     }
@@ -144,6 +154,9 @@ public final class MasterScope {
     private static Stream<Object> parts(Object value) {
         if (value instanceof Finding || value instanceof IncidentFact) {
             return parts(Records.parts(value));
+        }
+        if (value instanceof Optional<?> maybe) {
+            return maybe.stream().flatMap(MasterScope::parts);
         }
         if (value instanceof Map<?, ?> map) {
             return parts(map.values());

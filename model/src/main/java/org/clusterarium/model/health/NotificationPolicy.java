@@ -93,7 +93,10 @@ public final class NotificationPolicy {
 
     /** If an announced outage has ended during a sleep, the incident that shows its failover takes over the alarm. Only the all-clear is then due. */
     private void adoptAlarm(Key key, Incident incident, DeploymentStatus now) {
-        if (announced.containsKey(key) || !incident.hadUnseenOutage() || incident.hasLostKeys()) {
+        if (announced.containsKey(key)
+                || !incident.hadUnseenOutage()
+                || incident.hasLostKeys()
+                || incident.lostWrites() > 0) {
             return;
         }
         now.incidents().stream()

@@ -305,7 +305,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 && operation.fromMicros() - earlyMicros <= incident.startMicros()
                 && incident.endMicros().orElseThrow() <= operation.toMicros() + lateMicros
                 && (STOPS_SERVERS.contains(operation.kind())
-                        || incident.facts().stream()
+                        || incident.events()
                                 .allMatch(fact -> fact instanceof IncidentFact.NewFinding
                                         || operation.kind() == PlanKind.FAILOVER && isPause(fact, incident)));
     }

@@ -74,13 +74,24 @@ public record Incident(
      * @param nowMicros the time up to which facts without an end have lasted
      */
     public boolean isHandover(long nowMicros) {
-        return !facts.isEmpty()
-                && facts.stream()
-                        .allMatch(fact -> fact instanceof IncidentFact.NewFinding found
-                                && HANDOVER_FINDINGS.contains(found.finding().getClass())
-                                && (found.finding().state() != HealthState.OUTAGE
-                                        || found.untilMicros().orElse(nowMicros) - found.timeMicros()
-                                                < MAX_HANDOVER_MICROS));
+        return events().findAny().isPresent()
+                && events().allMatch(fact -> fact instanceof IncidentFact.NewFinding found
+                        && HANDOVER_FINDINGS.contains(found.finding().getClass())
+                        && (found.finding().state() != HealthState.OUTAGE
+                                || found.untilMicros().orElse(nowMicros) - found.timeMicros() < MAX_HANDOVER_MICROS));
+    }
+
+    /** The facts that tell of something that has happened: all but the answers that no write was lost, or that writes may be. */
+    public Stream<IncidentFact> events() {
+        return facts.stream()
+                .filter(fact -> !(fact instanceof IncidentFact.LossAnswer) || fact instanceof IncidentFact.WritesLost);
+    }
+
+    /** How many writes were lost at least; 0 if no loss is certain. */
+    public long lostWrites() {
+        return facts.stream()
+                .mapToLong(fact -> fact instanceof IncidentFact.WritesLost lost ? lost.writes() : 0)
+                .sum();
     }
 
     /** Whether a shard came back with {@linkplain IncidentFact.KeysLost far fewer keys}. */

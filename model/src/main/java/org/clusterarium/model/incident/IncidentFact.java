@@ -1,5 +1,6 @@
 package org.clusterarium.model.incident;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -16,6 +17,36 @@ public sealed interface IncidentFact {
         /** When it ended. Empty while it lasts, or if the program stopped monitoring before its end. */
         OptionalLong untilMicros();
     }
+
+    /** An answer to "Did we lose writes?". It closes the story, so its time is that of the last fact before it. Incidents of earlier releases have none. */
+    sealed interface LossAnswer extends IncidentFact {}
+
+    /**
+     * No write was lost.
+     *
+     * @param master empty if that holds for all masters
+     */
+    @WireName("NoWritesLost")
+    record NoWritesLost(long timeMicros, Optional<NodeId> master) implements LossAnswer {}
+
+    /**
+     * At least so many writes that a master had accepted are lost.
+     *
+     * @param afterMicros no earlier write is lost; empty if that time is unknown
+     * @param beforeMicros no later write is lost
+     */
+    @WireName("WritesLost")
+    record WritesLost(long timeMicros, NodeId master, long writes, OptionalLong afterMicros, long beforeMicros)
+            implements LossAnswer {}
+
+    /**
+     * Writes that a master had accepted may be lost.
+     *
+     * @param master empty if it concerns several masters that could not be read
+     * @param afterMicros no earlier write is lost; empty if that time is unknown
+     */
+    @WireName("WritesMayBeLost")
+    record WritesMayBeLost(long timeMicros, Optional<NodeId> master, OptionalLong afterMicros) implements LossAnswer {}
 
     /** A master stopped answering. */
     @WireName("MasterFailed")

@@ -33,6 +33,7 @@ public final class IncidentTracker {
     /** Ongoing and recent incidents, keyed by start time. */
     private final NavigableMap<Long, Incident> recent = new TreeMap<>();
 
+    private final LossAnswers losses = new LossAnswers();
     private Optional<Watch> watch = Optional.empty();
     private boolean isOperating;
     private boolean isForming;
@@ -138,6 +139,7 @@ public final class IncidentTracker {
                 findings.orElseThrow().note(health, hasLoss, isOperating, nowMicros, changeMicros);
             }
             logins.note(now, changeMicros);
+            losses.symptoms(recent.values(), nowMicros).forEach(this::add);
             last = now;
             wasServing =
                     !now.hasNoAnswer() && health.state() != HealthState.OUTAGE && health.state() != HealthState.UNKNOWN;
@@ -182,6 +184,7 @@ public final class IncidentTracker {
         if (watch.isEmpty() && awaitsCluster(snapshot, health)) {
             return;
         }
+        losses.note(snapshot, isOperating);
         PollResult now = PollResult.of(snapshot);
         Watch current = watch.orElseGet(() -> new Watch(now));
         watch = Optional.of(current);
@@ -224,6 +227,7 @@ public final class IncidentTracker {
                         recent.size() > MAX_RECENT_INCIDENTS && one.endMicros().isPresent())
                 .findFirst()
                 .ifPresent(oldest -> recent.remove(oldest.startMicros()));
+        losses.update(recent.values());
     }
 
     /** Whether any part of an incident has ended during a gap, so that no poll has seen when. */
@@ -252,7 +256,7 @@ public final class IncidentTracker {
 
     /** All incidents that last, and the latest of those that have ended; the oldest first. */
     public List<Incident> incidents() {
-        return List.copyOf(recent.values());
+        return recent.values().stream().map(losses::addTo).toList();
     }
 
     private Optional<Episode> newest() {

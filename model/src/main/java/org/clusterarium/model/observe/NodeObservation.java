@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.Listing;
+import org.clusterarium.model.loss.Reading;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
@@ -25,6 +26,7 @@ import org.clusterarium.model.topology.Shape;
  * @param runId of the process, empty if unknown: shows whether two addresses lead to the same server
  * @param viewMicros when it reported its view and cluster state; may be older than its INFO
  * @param self its own line in its view; empty if there is none
+ * @param writes the evidence about lost writes in its INFO, with times of its own
  */
 public record NodeObservation(
         NodeAddress address,
@@ -35,7 +37,8 @@ public record NodeObservation(
         double opsPerSecond,
         String runId,
         long viewMicros,
-        Optional<ClusterNode> self) {
+        Optional<ClusterNode> self,
+        Optional<Reading> writes) {
     /** A view counts as current if it is at most this much older than the newest one. Large clusters are polled in turns. */
     private static final long RECENT_MICROS = 3_000_000;
 
@@ -47,7 +50,7 @@ public record NodeObservation(
             NodeInfo info,
             ClusterInfo cluster,
             double opsPerSecond) {
-        this(address, timeMicros, view, info, cluster, opsPerSecond, "", timeMicros, view.myself());
+        this(address, timeMicros, view, info, cluster, opsPerSecond, "", timeMicros, view.myself(), Optional.empty());
     }
 
     /** The observation of a server outside a cluster. */
@@ -56,7 +59,16 @@ public record NodeObservation(
         ClusterTopology topology = view.topology();
         ClusterInfo health = ReplicationView.health(info);
         return new NodeObservation(
-                address, timeMicros, topology, info, health, opsPerSecond, info.runId(), timeMicros, topology.myself());
+                address,
+                timeMicros,
+                topology,
+                info,
+                health,
+                opsPerSecond,
+                info.runId(),
+                timeMicros,
+                topology.myself(),
+                Optional.empty());
     }
 
     /** Returns the answers whose views are current, compared with the newest view. */
@@ -84,7 +96,12 @@ public record NodeObservation(
 
     NodeObservation withView(ClusterTopology newView) {
         return new NodeObservation(
-                address, timeMicros, newView, info, cluster, opsPerSecond, runId, viewMicros, newView.myself());
+                address, timeMicros, newView, info, cluster, opsPerSecond, runId, viewMicros, newView.myself(), writes);
+    }
+
+    NodeObservation withWrites(Optional<Reading> reading) {
+        return new NodeObservation(
+                address, timeMicros, view, info, cluster, opsPerSecond, runId, viewMicros, self, reading);
     }
 
     /** Returns a copy with a later timestamp, after the node has shown that it is alive and unchanged. */
@@ -95,7 +112,7 @@ public record NodeObservation(
     /** Returns a copy with the same view and newer INFO data. */
     NodeObservation withFigures(long newMicros, NodeInfo newInfo, double newOpsPerSecond) {
         return new NodeObservation(
-                address, newMicros, view, newInfo, cluster, newOpsPerSecond, runId, viewMicros, self);
+                address, newMicros, view, newInfo, cluster, newOpsPerSecond, runId, viewMicros, self, writes);
     }
 
     /** Returns the facts that the node reported about itself, apart from its view. */

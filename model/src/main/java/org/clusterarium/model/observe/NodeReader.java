@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.loss.Reading;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.parse.ClusterNodesParser.KnownNodeLines;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
@@ -49,6 +50,7 @@ public final class NodeReader {
     private final KnownNodeLines lines = new KnownNodeLines();
     private final Map<NodeAddress, RateBase> rateBases = new ConcurrentHashMap<>();
     private final RatesDuringMoves duringMoves = new RatesDuringMoves();
+    private final WriteReadings writes = new WriteReadings();
     private volatile long movingUntilMicros = Long.MIN_VALUE;
 
     /**
@@ -90,11 +92,12 @@ public final class NodeReader {
      * @param before the last observation of the node, for rates
      */
     public CompletionStage<Optional<NodeObservation>> read(NodeAddress address, Optional<NodeObservation> before) {
+        long askedMicros = nowMicros.getAsLong();
         // pipelined, so that a hanging server costs only one timeout
         return gateway.sendAll(address, List.of(QUESTIONS.get(0), QUESTIONS.get(1), figuresQuestion(address)))
                 .thenCompose(replies -> settings.refresh(replies.get(2), address, before.isEmpty())
                         .thenApply(any -> replies))
-                .thenCompose(replies -> observation(address, replies.get(0), replies.get(1), replies.get(2), before))
+                .thenCompose(replies -> observation(address, replies, before, askedMicros))
                 .thenApply(found -> {
                     found.ifPresent(observation -> gateway.reportListing(address, observation.listing()));
                     return found;
@@ -108,9 +111,10 @@ public final class NodeReader {
      * @param before the last observation of the node
      */
     public CompletionStage<Optional<NodeObservation>> readFigures(NodeAddress address, NodeObservation before) {
+        long askedMicros = nowMicros.getAsLong();
         return gateway.send(address, figuresQuestion(address))
-                .thenCompose(reply ->
-                        settings.refresh(reply, address, false).thenCompose(any -> figures(address, reply, before)))
+                .thenCompose(reply -> settings.refresh(reply, address, false)
+                        .thenCompose(any -> figures(address, reply, before, askedMicros)))
                 .exceptionally(failure -> reportFailure(address, failure));
     }
 
@@ -125,7 +129,7 @@ public final class NodeReader {
     }
 
     private CompletionStage<Optional<NodeObservation>> figures(
-            NodeAddress address, NodeReply reply, NodeObservation before) {
+            NodeAddress address, NodeReply reply, NodeObservation before, long askedMicros) {
         long now = nowMicros.getAsLong();
         if (isDenied(reply)) {
             // INFO is denied, but the node is alive
@@ -142,12 +146,16 @@ public final class NodeReader {
                 || info.commandsProcessed() < before.info().commandsProcessed();
         return hasRestartedOrChangedRole
                 ? read(address, Optional.of(before))
-                : CompletableFuture.completedFuture(Optional.of(before.withFigures(
-                        now, info, opsPerSecond(address, figures, info, now, Optional.of(before), 1))));
+                : CompletableFuture.completedFuture(Optional.of(
+                        before.withFigures(now, info, opsPerSecond(address, figures, info, now, Optional.of(before), 1))
+                                .withWrites(writes.read(address, figures, askedMicros, now))));
     }
 
     private CompletionStage<Optional<NodeObservation>> observation(
-            NodeAddress address, NodeReply nodes, NodeReply cluster, NodeReply info, Optional<NodeObservation> before) {
+            NodeAddress address, List<NodeReply> replies, Optional<NodeObservation> before, long askedMicros) {
+        NodeReply nodes = replies.get(0);
+        NodeReply cluster = replies.get(1);
+        NodeReply info = replies.get(2);
         troubles.put(
                 address,
                 nodes instanceof NodeReply.Unreachable lost
@@ -160,6 +168,17 @@ public final class NodeReader {
         }
 
         InfoReply figures = settings.addTo(InfoReply.of(info), address);
+        Optional<Reading> reading = writes.read(address, figures, askedMicros, nowMicros.getAsLong());
+        return observe(address, nodes, cluster, figures, before)
+                .thenApply(found -> found.map(one -> one.withWrites(reading)));
+    }
+
+    private CompletionStage<Optional<NodeObservation>> observe(
+            NodeAddress address,
+            NodeReply nodes,
+            NodeReply cluster,
+            InfoReply figures,
+            Optional<NodeObservation> before) {
         if (nodes instanceof NodeReply.Text text) {
             ClusterTopology view = lines.parse(text.utf8());
             return CompletableFuture.completedFuture(
@@ -269,14 +288,14 @@ public final class NodeReader {
         return rate;
     }
 
-    /** Asks for the statistics of commands only while keys move, because they make the reply much longer. */
+    /** Asks for the statistics of commands only while keys move or writes may get lost, because they make the reply much longer. */
     private NodeCommand figuresQuestion(NodeAddress address) {
         RateBase base = rateBases.get(address);
         long now = nowMicros.getAsLong();
         if (base != null && Double.isNaN(gateway.ownCommands(address).since(base.ours()))) {
             movingUntilMicros = now + MOVE_GAP_MICROS;
         }
-        return now < movingUntilMicros ? FIGURES_WITH_COMMANDS : FIGURES;
+        return now < movingUntilMicros || writes.needsCounts(address, now) ? FIGURES_WITH_COMMANDS : FIGURES;
     }
 
     /** The last poll, or an earlier one if the polls since have followed it too soon for a rate. */

@@ -168,7 +168,8 @@ public final class SnapshotAssembler {
                 info.version(),
                 info.synchronising(),
                 info.obstacles(),
-                runId);
+                runId,
+                observation.writes());
         boolean isClusterDown = observation.shape().has(Capability.SLOTS)
                 && !observation.cluster().ok()
                 && observation.self().filter(self -> !self.slots().isEmpty()).isPresent();

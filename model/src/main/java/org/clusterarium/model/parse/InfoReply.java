@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
@@ -30,6 +31,9 @@ public record InfoReply(Map<String, String> fields) {
 
     /** A replica acknowledges its offset once a second. */
     private static final int OVERDUE_ACK_SECONDS = 5;
+
+    /** The lag is a difference of whole seconds, so 1 is usual. */
+    private static final int LATE_ACK_SECONDS = 2;
 
     public InfoReply {
         fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
@@ -72,6 +76,12 @@ public record InfoReply(Map<String, String> fields) {
         return replicas(name -> word(fields.getOrDefault(name, ""), "state").equals("online")
                 && part(name, "offset").orElse(-1) == 0
                 && part(name, "lag").orElse(0) >= OVERDUE_ACK_SECONDS);
+    }
+
+    /** Whether a replica has missed an acknowledgement. That is the first sign that this master is cut off. */
+    public boolean hasLateReplica() {
+        return LongStream.range(0, Math.min(number("connected_slaves").orElse(0), fields.size()))
+                .anyMatch(replica -> part("slave" + replica, "lag").orElse(0) >= LATE_ACK_SECONDS);
     }
 
     private List<NodeAddress> replicas(Predicate<String> isChosenField) {

@@ -25,6 +25,7 @@ import org.clusterarium.model.topology.SlotSet;
 /** The text encoding of one type. A value is written as words in its owner's line; the records of a list follow on their own lines. */
 abstract class Form {
     static final Form UNSAVED_LIST = new Word<List<?>>((out, list) -> {}, in -> List.of());
+    static final Form UNSAVED_OPTIONAL = new Word<Optional<?>>((out, value) -> {}, in -> Optional.empty());
     static final Form UNSAVED_TEXT = new Word<String>((out, text) -> {}, in -> "");
 
     private static final Form TEXT = new Word<>(LineWriter::text, LineReader::text);

@@ -26,7 +26,7 @@ public final class RecordCodec<T> {
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Added {}
 
-    /** Marks a {@code List} or {@code String} that is not saved: it is read back as empty. */
+    /** Marks a {@code List}, {@code Optional} or {@code String} that is not saved: it is read back as empty. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Unsaved {}

@@ -29,7 +29,7 @@ final class RecordForm extends Form {
         boolean anyLines = false;
         for (int i = 0; i < forms.length; i++) {
             forms[i] = components[i].isAnnotationPresent(RecordCodec.Unsaved.class)
-                    ? components[i].getType() == String.class ? UNSAVED_TEXT : UNSAVED_LIST
+                    ? unsaved(components[i].getType())
                     : Form.of(
                             components[i].getGenericType(),
                             this,
@@ -37,6 +37,10 @@ final class RecordForm extends Form {
             anyLines |= forms[i].hasLines();
         }
         hasLines = anyLines;
+    }
+
+    private static Form unsaved(Class<?> type) {
+        return type == String.class ? UNSAVED_TEXT : type == Optional.class ? UNSAVED_OPTIONAL : UNSAVED_LIST;
     }
 
     boolean isOfKind() {

@@ -132,9 +132,35 @@ class IncidentTrackerTest {
                 .toList());
     }
 
+    /** Leaves out the answers about lost writes: these polls have no evidence for them. */
+    private List<Incident> incidents() {
+        return tracker.incidents().stream()
+                .map(one -> new Incident(
+                        one.startMicros(),
+                        one.endMicros(),
+                        one.worst(),
+                        one.events().toList(),
+                        one.addresses()))
+                .toList();
+    }
+
+    @Test
+    void withoutEvidenceWritesMayBeLost() {
+        poll(20);
+        dead = Set.of(M1);
+        poll(10);
+        dead = Set.of();
+        poll(20);
+
+        assertThat(tracker.incidents().getFirst().facts())
+                .noneMatch(IncidentFact.NoWritesLost.class::isInstance)
+                .anyMatch(fact -> fact instanceof IncidentFact.WritesMayBeLost doubt
+                        && doubt.master().equals(Optional.of(M1)));
+    }
+
     private Incident only() {
-        assertThat(tracker.incidents()).hasSize(1);
-        return tracker.incidents().getFirst();
+        assertThat(incidents()).hasSize(1);
+        return incidents().getFirst();
     }
 
     @Test
@@ -274,7 +300,7 @@ class IncidentTrackerTest {
         dead = Set.of();
         poll(10);
 
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
     }
 
     @Test
@@ -307,7 +333,7 @@ class IncidentTrackerTest {
         poll(3);
         hanging = Set.of(M2);
         long failed = poll(4);
-        assertThat(tracker.incidents()).as("before the timeout").isEmpty();
+        assertThat(incidents()).as("before the timeout").isEmpty();
         dead = Set.of(M2);
         poll(1);
 
@@ -369,7 +395,7 @@ class IncidentTrackerTest {
         topology = Sample.returned();
         poll(30);
 
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
     }
 
     @Test
@@ -444,10 +470,10 @@ class IncidentTrackerTest {
         dead = Set.of(R1);
         long back = poll(10);
 
-        assertThat(tracker.incidents())
+        assertThat(incidents())
                 .extracting(Incident::endMicros)
                 .containsExactly(OptionalLong.empty(), OptionalLong.of(back));
-        assertThat(tracker.incidents().getLast().startMicros()).isEqualTo(second);
+        assertThat(incidents().getLast().startMicros()).isEqualTo(second);
     }
 
     @Test
@@ -504,7 +530,7 @@ class IncidentTrackerTest {
         poll(30);
         sleep(3_600);
         poll(10);
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
 
         sleep(3_600);
         findings = List.of(RISK, new ServiceFinding.AofRewriteFailed(M1));
@@ -522,12 +548,12 @@ class IncidentTrackerTest {
         dead = Set.copyOf(topology.byId().keySet());
         poll(10);
 
-        assertThat(tracker.incidents())
+        assertThat(incidents())
                 .hasSize(2)
                 .allMatch(incident -> incident.endMicros().isEmpty());
-        assertThat(tracker.incidents().getLast().facts())
+        assertThat(incidents().getLast().facts())
                 .hasExactlyElementsOfTypes(IncidentFact.Gap.class, IncidentFact.NoAnswer.class);
-        assertThat(tracker.incidents().getLast().startMicros()).isGreaterThan(woke);
+        assertThat(incidents().getLast().startMicros()).isGreaterThan(woke);
     }
 
     @Test
@@ -612,7 +638,7 @@ class IncidentTrackerTest {
         tracker.setOperating(true);
         findings = List.of(RISK);
         poll(30);
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
 
         tracker.setOperating(false);
         poll(5);
@@ -639,7 +665,7 @@ class IncidentTrackerTest {
         poll(1);
         findings = List.of(new ServiceFinding.OperationUnfinished("reshard.journal", true));
         poll(5);
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
 
         findings = List.of(new ServiceFinding.OperationUnfinished("reshard.journal", false));
         poll(30);
@@ -746,7 +772,7 @@ class IncidentTrackerTest {
         isClusterOk = true;
         poll(10);
 
-        assertThat(tracker.incidents())
+        assertThat(incidents())
                 .extracting(Incident::refusalMicros)
                 .containsExactly(OptionalLong.empty(), OptionalLong.of(19 * SECOND));
     }
@@ -803,7 +829,7 @@ class IncidentTrackerTest {
             findings = List.of(new SlotFinding.SlotsDisputed(List.of(M1, M2), moved));
             poll(1);
         }
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
 
         poll(15);
         assertThat(only().worst()).isEqualTo(HealthState.AT_RISK);
@@ -831,7 +857,7 @@ class IncidentTrackerTest {
             poll(2);
         }
 
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
     }
 
     @Test
@@ -841,12 +867,12 @@ class IncidentTrackerTest {
         poll(10);
         sleep(3_600);
         poll(10);
-        assertThat(tracker.incidents().getLast().endMicros()).isEmpty();
+        assertThat(incidents().getLast().endMicros()).isEmpty();
 
         dead = Set.of();
         poll(10);
 
-        assertThat(tracker.incidents()).extracting(Incident::isResolved).containsExactly(false, true);
+        assertThat(incidents()).extracting(Incident::isResolved).containsExactly(false, true);
     }
 
     @Test
@@ -900,7 +926,7 @@ class IncidentTrackerTest {
         hanging = Set.of();
         poll(10);
 
-        assertThat(tracker.incidents()).noneMatch(incident -> incident.worst() == HealthState.OUTAGE);
+        assertThat(incidents()).noneMatch(incident -> incident.worst() == HealthState.OUTAGE);
     }
 
     @Test
@@ -925,7 +951,7 @@ class IncidentTrackerTest {
         offsets.put(M1, 40L);
         poll(10);
 
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
     }
 
     @Test
@@ -1103,7 +1129,7 @@ class IncidentTrackerTest {
         findings = List.of(new ReplicationFinding.ReplicaLinkDown(M2, R2));
         poll(seconds);
 
-        assertThat(tracker.incidents()).hasSize(incidents);
+        assertThat(incidents()).hasSize(incidents);
     }
 
     @Test
@@ -1178,7 +1204,7 @@ class IncidentTrackerTest {
             poll(1);
         }
 
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
     }
 
     @ParameterizedTest
@@ -1190,7 +1216,7 @@ class IncidentTrackerTest {
         topology = topology.with(List.of(master, server(2, Optional.empty())));
         poll(seconds);
 
-        assertThat(tracker.incidents()).hasSize(incidents);
+        assertThat(incidents()).hasSize(incidents);
     }
 
     @Test
@@ -1257,7 +1283,7 @@ class IncidentTrackerTest {
         topology = topology.with(List.of(server(1, Optional.of(successor.id())), successor));
         poll(20);
 
-        assertThat(tracker.incidents().stream().anyMatch(one -> one.worst() == HealthState.OUTAGE))
+        assertThat(incidents().stream().anyMatch(one -> one.worst() == HealthState.OUTAGE))
                 .isEqualTo(isOutage);
     }
 
@@ -1419,7 +1445,7 @@ class IncidentTrackerTest {
                 List.of(server(1, Optional.of(successor.id())), successor, server(3, Optional.of(successor.id()))));
         poll(10);
 
-        assertThat(tracker.incidents()).noneMatch(one -> one.worst() == HealthState.OUTAGE);
+        assertThat(incidents()).noneMatch(one -> one.worst() == HealthState.OUTAGE);
     }
 
     @Test
@@ -1490,7 +1516,7 @@ class IncidentTrackerTest {
         findings = List.of(new ServiceFinding.ClientsPaused(master.id()));
         poll(seconds);
 
-        assertThat(tracker.incidents()).hasSize(incidents);
+        assertThat(incidents()).hasSize(incidents);
     }
 
     @Test
@@ -1578,7 +1604,7 @@ class IncidentTrackerTest {
         topology = topology.with(List.of(server(1, Optional.of(successor.id())), successor));
         poll(10);
 
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
     }
 
     @Test
@@ -1594,12 +1620,12 @@ class IncidentTrackerTest {
                         now, empty, hosts, Map.of(), new ClusterHealth(false, SlotSet.EMPTY, 0), ProbeReport.NONE),
                 Health.of(findings, Health.Circumstances.DEFAULT));
         poll(30);
-        assertThat(tracker.incidents()).isEmpty();
+        assertThat(incidents()).isEmpty();
 
         findings = List.of();
         poll(30);
         dead = Set.of(M1);
         poll(30);
-        assertThat(tracker.incidents()).hasSize(1);
+        assertThat(incidents()).hasSize(1);
     }
 }

@@ -149,6 +149,9 @@ public final class HistoryWords {
                     .anyMatch(fact -> fact instanceof IncidentFact.Gap gap && gap.hasUnknownStart());
             return text(wasSilentBefore ? "headline.silent.first" : "headline.silent", when);
         }
+        if (incident.lostWrites() > 0 && !incident.isRefusing()) {
+            return text("headline.writes", when, incident.lostWrites());
+        }
         if (incident.splitBrain().isPresent()) {
             return text("headline.split", when);
         }
@@ -229,11 +232,12 @@ public final class HistoryWords {
         if (incident.hasUnseenTakeover() && !incident.hadUnseenOutage()) {
             end = text("incident.alsoUnseen", end);
         }
+        // a loss has no length of its own
+        boolean isInstant = incident.endMicros().equals(OptionalLong.of(incident.startMicros()));
         if (incident.hasLostKeys()) {
-            // a loss has no length of its own
-            end = incident.endMicros().equals(OptionalLong.of(incident.startMicros()))
-                    ? text("incident.keys.only")
-                    : text("incident.keys", end);
+            end = isInstant ? text("incident.keys.only") : text("incident.keys", end);
+        } else if (incident.lostWrites() > 0) {
+            end = text(isInstant ? "incident.writes.only" : "incident.writes", incident.lostWrites(), end);
         }
         return text("incident.title", second(incident.headlineMicros()), health.name(incident.worst()), end);
     }

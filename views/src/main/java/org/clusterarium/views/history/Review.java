@@ -58,6 +58,7 @@ public record Review(
     private static long harm(Incident incident) {
         return incident.isRefusing()
                         || incident.hasLostKeys()
+                        || incident.lostWrites() > 0
                         || incident.splitBrain().isPresent()
                 ? Long.MAX_VALUE
                 : incident.refusalMicros().orElse(0);

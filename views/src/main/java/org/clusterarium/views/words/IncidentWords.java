@@ -27,6 +27,7 @@ public final class IncidentWords {
     private static final long ELECTION_MICROS = 5_000_000;
 
     private static final long MICROS_PER_MILLI = 1_000;
+    private static final long MICROS_PER_SECOND = 1_000_000;
     private static final long EXACT_MICROS = 3_000_000;
     /** A story says how long ago an older change was, so that it does not read as the cause. */
     private static final long RECENT_MICROS = 30_000_000;
@@ -63,7 +64,7 @@ public final class IncidentWords {
                 .toList();
     }
 
-    /** The first sentences, such as "Master X failed. 5,461 slots refused writes for 7.9 s. Y took over." They always tell of lost keys, of a silence of all servers, and of further outages, hangs and split brains. */
+    /** The first sentences, such as "Master X failed. 5,461 slots refused writes for 7.9 s. Y took over." They end with the answer about lost writes, and always tell of lost keys, of a silence of all servers, and of further outages, hangs and split brains. */
     public String summary(Incident incident) {
         long refusals = incident.facts().stream()
                 .filter(IncidentFact.WritesRefused.class::isInstance)
@@ -76,7 +77,7 @@ public final class IncidentWords {
                         fact instanceof IncidentFact.OwnChange && fact.timeMicros() <= incident.headlineMicros())
                 .findFirst();
         List<IncidentFact> first = incident.facts().stream()
-                .filter(fact -> !(fact instanceof IncidentFact.KeysLost))
+                .filter(fact -> !(fact instanceof IncidentFact.KeysLost || fact instanceof IncidentFact.LossAnswer))
                 // a return just before the outage belongs to an earlier failure
                 .filter(fact -> !(fact instanceof IncidentFact.Returned && isJustBeforeOutage(fact, incident)))
                 // skip the facts from before the outage, and keep only the user's last change before it
@@ -112,10 +113,18 @@ public final class IncidentWords {
                 .flatMap(Function.identity())
                 .distinct()
                 .filter(fact -> !first.contains(fact));
-        return Stream.concat(
+        return Stream.of(
                         Stream.concat(first.stream(), rest).map(fact -> sentence(incident, fact)),
-                        outages(incident).stream())
+                        outages(incident).stream(),
+                        lossAnswers(incident))
+                .flatMap(Function.identity())
                 .collect(Collectors.joining(texts.get("between")));
+    }
+
+    private Stream<String> lossAnswers(Incident incident) {
+        return incident.facts().stream()
+                .filter(IncidentFact.LossAnswer.class::isInstance)
+                .map(fact -> sentence(incident, fact));
     }
 
     /** Whether a fact is a takeover in a gap of the polls, or that gap. */
@@ -221,7 +230,9 @@ public final class IncidentWords {
     /** Whether a fact leads up to the outage. It must not take the place of the outage in a summary. */
     private static boolean isJustBeforeOutage(IncidentFact fact, Incident incident) {
         long before = incident.headlineMicros() - fact.timeMicros();
-        return before > 0 && before <= EXACT_MICROS && !(fact instanceof IncidentFact.OwnChange);
+        return before > 0
+                && before <= EXACT_MICROS
+                && !(fact instanceof IncidentFact.OwnChange || fact instanceof IncidentFact.LossAnswer);
     }
 
     /** A change as a sentence. It names the period in which the change happened, unless that is only seconds long. */
@@ -288,6 +299,8 @@ public final class IncidentWords {
             return incident.worst() == HealthState.OUTAGE ? "RECOVERED.outage" : "RECOVERED.unsure";
         } else if (incident.hasLostKeys()) {
             return "RECOVERED.keysLost";
+        } else if (incident.lostWrites() > 0) {
+            return "RECOVERED.writesLost";
         } else if (state == HealthState.HEALTHY) {
             return "RECOVERED";
         }
@@ -298,7 +311,10 @@ public final class IncidentWords {
     }
 
     private static boolean isOutageOver(Incident incident) {
-        return (incident.refusalMicros().isPresent() || incident.hadUnseenOutage() || incident.hasLostKeys())
+        return (incident.refusalMicros().isPresent()
+                        || incident.hadUnseenOutage()
+                        || incident.hasLostKeys()
+                        || incident.lostWrites() > 0)
                 && incident.silence().isEmpty()
                 && !incident.hasOngoingOutage();
     }
@@ -362,6 +378,7 @@ public final class IncidentWords {
             case IncidentFact.CutOff f -> texts.get("cutOff", name.apply(f.node()));
             case IncidentFact.TookOver f -> texts.get("tookOver", name.apply(f.replica()));
             case IncidentFact.KeysLost f -> texts.get("keysLost", name.apply(f.master()), f.keys(), f.formerKeys());
+            case IncidentFact.LossAnswer f -> lossAnswer(f, name);
             case IncidentFact.Restarted f -> texts.get("restarted", name.apply(f.master()));
             case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
             case IncidentFact.OwnChange f
@@ -386,18 +403,48 @@ public final class IncidentWords {
         };
     }
 
+    private String lossAnswer(IncidentFact.LossAnswer answer, Function<NodeId, String> name) {
+        return switch (answer) {
+            case IncidentFact.NoWritesLost f ->
+                f.master()
+                        .map(master -> texts.get("loss.none.of", name.apply(master)))
+                        .orElseGet(() -> texts.get("loss.none"));
+            // the end is rounded up, so that the period has all lost writes
+            case IncidentFact.WritesLost f ->
+                texts.get(
+                        f.afterMicros().isPresent() ? "loss.certain" : "loss.certain.before",
+                        f.writes(),
+                        name.apply(f.master()),
+                        timeNear(f, f.afterMicros().orElse(f.timeMicros())),
+                        timeNear(f, f.beforeMicros() + MICROS_PER_SECOND - 1));
+            case IncidentFact.WritesMayBeLost f ->
+                texts.get(
+                        "loss.possible" + (f.master().isPresent() ? ".of" : "")
+                                + (f.afterMicros().isPresent() ? ".after" : ""),
+                        f.master().map(name).orElse(""),
+                        timeNear(f, f.afterMicros().orElse(f.timeMicros())));
+        };
+    }
+
+    /** A time of day, with its date unless that is the date of the fact. */
+    private String timeNear(IncidentFact fact, long micros) {
+        return at(micros).toLocalDate().equals(at(fact.timeMicros()).toLocalDate())
+                ? time(micros)
+                : dateAndTime(micros);
+    }
+
     /** The sentence for a lasting fact, with its duration and end if it is over. The end is unknown if the incident was not watched to its end. */
     private String span(String key, Incident incident, IncidentFact.Lasting fact, String subject) {
         if (fact.untilMicros().isEmpty()) {
             return texts.get(key + (incident.endMicros().isEmpty() ? ".now" : ".open"), subject);
         }
         long until = fact.untilMicros().getAsLong();
-        boolean isSameDay = at(until).toLocalDate().equals(at(fact.timeMicros()).toLocalDate());
+
         return texts.get(
                 key + ".over",
                 subject,
                 length(incident, fact.timeMicros(), until - fact.timeMicros()),
-                isSameDay ? time(until) : dateAndTime(until));
+                timeNear(fact, until));
     }
 
     private String format(String pattern, long micros) {

@@ -119,15 +119,15 @@ public abstract class IncidentCommand extends BaseCommand {
                     + words.lengthOf(incident, incident.refusalMicros().getAsLong()) + "; the whole incident: " + end;
         } else if (incident.hadUnseenOutage()) {
             end = "over, of unknown length; the whole incident: " + end;
-        } else if (incident.hasLostKeys() || incident.headlineMicros() != incident.startMicros()) {
+        } else if (loss(incident).isPresent() || incident.headlineMicros() != incident.startMicros()) {
             end = "the whole incident: " + end;
         }
         if (incident.hasUnseenTakeover() && !incident.hadUnseenOutage()) {
             end = "a failover of unknown length; " + end;
         }
-        if (incident.hasLostKeys()) {
+        if (loss(incident).isPresent()) {
             // a loss has no length of its own
-            end = "keys are missing"
+            end = loss(incident).get()
                     + (incident.endMicros().equals(OptionalLong.of(incident.startMicros())) ? "" : "; " + end);
         }
         return "%s  %s  %s, %s  (id %s)"
@@ -137,6 +137,17 @@ public abstract class IncidentCommand extends BaseCommand {
                         words.state(incident.worst()),
                         end,
                         IncidentDocument.id(incident));
+    }
+
+    private static Optional<String> loss(Incident incident) {
+        long writes = incident.lostWrites();
+        if (incident.hasLostKeys()) {
+            return Optional.of("keys are missing");
+        }
+        return writes == 0
+                ? Optional.empty()
+                : Optional.of(
+                        String.format(Locale.ROOT, "at least %,d %s lost", writes, writes == 1 ? "write" : "writes"));
     }
 
     /** {@code incident list}. */

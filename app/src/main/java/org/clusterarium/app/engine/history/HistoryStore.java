@@ -33,6 +33,7 @@ import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.text.LineReader;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
@@ -47,7 +48,10 @@ public final class HistoryStore implements History, AutoCloseable {
     private static final TextLimits LIMITS = new TextLimits(300_000, 1_000_000, 5_000);
     private static final RecordFile<DeploymentSnapshot> SNAPSHOTS =
             new RecordFile<>("Moment", DeploymentSnapshot.class, LIMITS);
-    private static final RecordFile<Incident> INCIDENTS = new RecordFile<>("Incident", Incident.class, LIMITS);
+
+    /** Format 2 has the answers about lost writes, which earlier releases cannot read. */
+    private static final RecordFile<Incident> INCIDENTS =
+            new RecordFile<>("Incident", Incident.class, LIMITS, 2, HistoryStore::incidentOfFormat1);
 
     private final Database writer;
     private final Database reader;
@@ -105,6 +109,12 @@ public final class HistoryStore implements History, AutoCloseable {
             return deploymentId;
         });
         lastPackedHour.put(deployment, hour);
+    }
+
+    private static String incidentOfFormat1(LineReader earlier) throws IOException {
+        StringBuilder text = new StringBuilder();
+        INCIDENTS.write(new RecordFile<>("Incident", Incident.class, LIMITS).readPrefix(earlier), text);
+        return text.substring(text.indexOf("\n") + 1);
     }
 
     /** Adds an incident, or replaces the one that began at the same time. */

@@ -22,7 +22,7 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * Asks each server for its state between the polls of a deployment that no view shows. A heartbeat is much cheaper than a poll: it reads no CLUSTER NODES and makes
- * no snapshot. It detects that a server has stopped or refuses writes, or that roles or the cluster state have changed. Not thread-safe.
+ * no snapshot. It detects that a server has stopped or refuses writes, that a master may be cut off from its replicas, or that roles or the cluster state have changed. Not thread-safe.
  */
 final class Heartbeat {
     private static final NodeCommand INFO = NodeCommand.of("INFO");
@@ -46,7 +46,7 @@ final class Heartbeat {
     private final Time time;
     private Map<NodeAddress, State> last = Map.of();
 
-    private record State(Map<String, String> fields, Set<WriteObstacle> obstacles) {}
+    private record State(Map<String, String> fields, Set<WriteObstacle> obstacles, boolean hasLateReplica) {}
 
     Heartbeat(ClusterGateway gateway, Time time) {
         this.time = time;
@@ -73,7 +73,9 @@ final class Heartbeat {
         last = Map.copyOf(current);
         return last.size() == servers.size()
                 && last.equals(before)
-                && last.values().stream().noneMatch(state -> state.obstacles().contains(WriteObstacle.CLIENTS_WAIT));
+                && last.values().stream()
+                        .noneMatch(state ->
+                                state.hasLateReplica() || state.obstacles().contains(WriteObstacle.CLIENTS_WAIT));
     }
 
     /** Call this when a poll has seen a change. Otherwise a return to the state of the last heartbeat would look like no change. */
@@ -103,7 +105,7 @@ final class Heartbeat {
         if (!mayBePaused(replies.getFirst())) {
             obstacles.remove(WriteObstacle.CLIENTS_WAIT);
         }
-        return new State(fields, obstacles);
+        return new State(fields, obstacles, replies.getFirst().hasLateReplica());
     }
 
     /**
