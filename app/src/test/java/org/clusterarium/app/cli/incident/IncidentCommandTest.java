@@ -46,6 +46,37 @@ class IncidentCommandTest {
     }
 
     @Test
+    void aCertainLossLeadsTheHeadingAndHasItsFiguresInJson() throws IOException {
+        long start = Time.REAL.nowMicros() - 60_000_000;
+        long end = start + 1_000_000;
+        NodeId master = new NodeId("a".repeat(NodeId.LENGTH));
+        List<IncidentFact> facts = List.of(
+                new IncidentFact.WritesRefused(start, 5461, OptionalLong.of(end)),
+                new IncidentFact.WritesLost(end, master, 7820, OptionalLong.of(start - 7_000_000), start));
+        try (HistoryStore store =
+                new HistoryStore(folder.resolve("settings/state/history/history.sqlite"), Clock.systemUTC())) {
+            store.put(
+                    "shop",
+                    new Incident(
+                            start,
+                            OptionalLong.of(end),
+                            HealthState.OUTAGE,
+                            facts,
+                            Map.of(master, NodeAddress.of("db1", 7000))));
+        }
+
+        assertThat(commands.execute("incident", "show")).isZero();
+        assertThat(commands.said())
+                .contains(
+                        "Outage, at least 7,820 writes lost; writes refused for 1.0 s",
+                        "At least 7,820 writes to db1:7000 were lost, from ");
+        assertThat(commands.execute("incident", "show", "--json")).isZero();
+        assertThat(commands.said())
+                .containsPattern("\"writes\" ?: ?7820")
+                .contains("\"WritesLost\"", "\"after\"", "\"before\"");
+    }
+
+    @Test
     void aRecordedIncidentIsSavedAsAReportOnceTheNamesAreDecided() throws IOException {
         long start = Time.REAL.nowMicros() - 60_000_000;
         NodeId master = new NodeId("a".repeat(NodeId.LENGTH));
