@@ -1,5 +1,6 @@
 package org.clusterarium.model.health;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,8 @@ public final class Latencies {
 
     /** Nodes of which one answer in ten, or more, took much longer than usual within the last minute; none if that was so for most. */
     public Map<NodeId, Slowness> slow() {
-        return Map.copyOf(recentlySlow);
+        // sorted, because the order of the findings decides which of equally slow nodes an incident names
+        return Collections.unmodifiableMap(new TreeMap<>(recentlySlow));
     }
 
     /** Whether any recent answer took more than a tenth of a second. The node or this computer may be the cause. */
