@@ -3,6 +3,7 @@
 module org.clusterarium.model {
     requires static org.jspecify;
 
+    exports org.clusterarium.model.availability;
     exports org.clusterarium.model.check;
     exports org.clusterarium.model.console;
     exports org.clusterarium.model.deployment;

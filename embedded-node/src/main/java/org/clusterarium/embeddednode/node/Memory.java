@@ -2,14 +2,12 @@ package org.clusterarium.embeddednode.node;
 
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.data.keyspace.Eviction;
+import org.clusterarium.embeddednode.data.keyspace.Keyspace;
 
 /** Enforces {@code maxmemory}: evicts keys, or reports that the limit is exceeded. Estimates the size of a large dataset at most every 10 ms. */
 final class Memory {
     private static final long SAMPLE_MICROS = 10_000;
     private static final int FEW_KEYS = 100;
-
-    /** An empty server needs memory too: {@code maxmemory 1} refuses every write. */
-    private static final long EMPTY_BYTES = 2;
 
     private final Kernel kernel;
     private long sampledMicros = Long.MIN_VALUE / 2;
@@ -27,7 +25,7 @@ final class Memory {
         if (kernel.nowMicros() - sampledMicros >= SAMPLE_MICROS
                 || kernel.keyspace().size() <= FEW_KEYS) {
             sampledMicros = kernel.nowMicros();
-            used = Math.max(EMPTY_BYTES, kernel.keyspace().memoryBytes());
+            used = Math.max(Keyspace.EMPTY_BYTES, kernel.keyspace().memoryBytes());
         }
         return used > maxBytes;
     }

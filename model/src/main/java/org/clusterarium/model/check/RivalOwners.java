@@ -64,20 +64,6 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
                                 snapshot.views().getOrDefault(claimant, ClusterTopology.EMPTY), claimants));
     }
 
-    /**
-     * Whether a shared claim in a survey is only a slot migration. A survey asks the masters at different times, and slots can move in between.
-     * All claimants must see each other as live masters, and an earlier survey must not show a shared claim of one of these slots.
-     */
-    public static boolean isHandover(
-            SlotFinding.SlotsClaimedTwice claim, ClusterObservation earlier, ClusterObservation now) {
-        return now.views().stream()
-                        .filter(view -> claim.owners().contains(view.observer()))
-                        .allMatch(view -> seesAsMasters(view.topology(), claim.owners()))
-                && SlotCheck.check(earlier.views(), MergedView.of(earlier.views())).stream()
-                        .noneMatch(then -> then instanceof SlotFinding.SlotsClaimedTwice old
-                                && !old.slots().and(claim.slots()).isEmpty());
-    }
-
     /** Whether any node knows the older of two claimants as a replica of the newer. Only the older one itself can have told it so. */
     private static boolean hasOlderSteppedDown(DeploymentSnapshot snapshot, Collection<NodeId> claimants) {
         List<NodeId> byEpoch = claimants.stream()

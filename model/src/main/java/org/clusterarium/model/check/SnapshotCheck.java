@@ -15,10 +15,7 @@ import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReports;
-import org.clusterarium.model.topology.SlotSet;
 
 /**
  * All findings about a monitored deployment: those of {@link HealthCheck}, plus those that only continuous polling reveals.
@@ -44,15 +41,6 @@ public final class SnapshotCheck {
                 servers.map(ClusterObservation::facts).orElse(Map.of()),
                 HealthCheck.check(servers, now.sentinels()));
         check.addSilentNodes();
-        if (check.topology.has(Capability.SLOTS)) {
-            check.addRefusingMasters();
-            check.findings.removeIf(finding -> finding instanceof SlotFinding.SlotsClaimedTwice twice
-                    && RivalOwners.isHandover(now, twice.owners()));
-        } else {
-            check.addMissingOrRivalMasters();
-            check.addDeadWatchedMasters();
-            check.addAllStopped();
-        }
         return List.copyOf(check.findings);
     }
 
@@ -85,18 +73,6 @@ public final class SnapshotCheck {
             } else if (!alreadyReported.contains(node.id())) {
                 findings.add(new MembershipFinding.NotAsked(node.id()));
             }
-            if ((isDown || alreadyReported.contains(node.id())) && !node.slots().isEmpty()) {
-                findings.add(new SlotFinding.SlotsOfFailedOwner(node.id(), node.slots()));
-            }
-        }
-    }
-
-    private void addAllStopped() {
-        if (!topology.nodes().isEmpty()
-                && topology.nodes().stream()
-                        .allMatch(node -> now.process(node.id()).isHalted())) {
-            findings.add(new ServiceFinding.AllStopped(
-                    topology.nodes().stream().map(ClusterNode::id).toList()));
         }
     }
 
@@ -139,73 +115,5 @@ public final class SnapshotCheck {
                 .filter(info -> info.master() && !info.obstacles().contains(WriteObstacle.UNTOLD))
                 .filter(info -> info.replicas().stream().map(AddressId::of).noneMatch(replica.id()::equals))
                 .isPresent();
-    }
-
-    /** Finds masters that reply but do not serve their slots, because they consider the cluster down. */
-    private void addRefusingMasters() {
-        SlotSet covered = now.health().coveredSlots();
-        List<NodeId> refusing = topology.masters().stream()
-                .filter(master -> now.answers(master.id())
-                        && !master.has(NodeFlag.FAIL)
-                        && (!master.has(NodeFlag.PFAIL) || now.saysClusterDown(master.id()))
-                        && !master.slots().minus(covered).isEmpty())
-                .map(ClusterNode::id)
-                .toList();
-        if (!refusing.isEmpty() && findings.stream().noneMatch(SlotFinding.ClusterDown.class::isInstance)) {
-            findings.add(new SlotFinding.ClusterDown(refusing));
-        }
-    }
-
-    /** Reports a dead master before its Sentinels notice, which takes some seconds, so that the user does not promote a replica manually meanwhile. */
-    private void addDeadWatchedMasters() {
-        SentinelReports reports = now.sentinels();
-        for (String name : reports.masterNames()) {
-            reports.leading(name).ifPresent(leading -> {
-                NodeId server = AddressId.of(leading.master().instance().address());
-                if (!now.nodes().containsKey(server) || now.answers(server)) {
-                    return;
-                }
-                boolean hadNoMasterFinding = findings.removeIf(ServiceFinding.NoMaster.class::isInstance);
-                // an old master may still answer, but the Sentinels send no client there
-                boolean isUnreported = hadNoMasterFinding
-                        || topology.masters().stream().map(ClusterNode::id).anyMatch(now::answers)
-                                && findings.stream()
-                                        .noneMatch(finding -> finding instanceof SentinelFinding.MasterDown down
-                                                && down.master().equals(name));
-                if (isUnreported && !findings.contains(new MembershipFinding.NotAsked(server))) {
-                    findings.add(WatchedServerCheck.down(reports, name, leading.master()));
-                }
-            });
-        }
-    }
-
-    /** Whether a server answers, or is silent only to this program: no server or Sentinel has lost it. */
-    private boolean mayServe(NodeId server) {
-        return now.answers(server) || findings.contains(new MembershipFinding.NotAsked(server));
-    }
-
-    /** Outside a cluster: reports replicas that have lost their master, and several masters that accept writes. */
-    private void addMissingOrRivalMasters() {
-        List<NodeId> masters = topology.masters().stream()
-                .map(ClusterNode::id)
-                .filter(now::answers)
-                .toList();
-        int wanted = Math.max(1, now.sentinels().masterNames().size());
-        List<NodeId> orphans = topology.nodes().stream()
-                .filter(node -> node.isReplica() && now.answers(node.id()))
-                .filter(node -> node.masterId().filter(this::mayServe).isEmpty())
-                .map(ClusterNode::id)
-                .toList();
-        boolean isReported = findings.stream()
-                .anyMatch(finding ->
-                        finding instanceof ServiceFinding.NoMaster || finding instanceof SentinelFinding.MasterDown);
-        if (masters.size() < wanted && !orphans.isEmpty() && !isReported) {
-            findings.add(new ServiceFinding.NoMaster(orphans));
-        }
-        if (StatusLight.isSplit(now)
-                && findings.stream().noneMatch(ReplicationFinding.SplitMasters.class::isInstance)) {
-            findings.removeIf(ReplicationFinding.SeveralMasters.class::isInstance);
-            findings.add(new ReplicationFinding.SplitMasters(masters));
-        }
     }
 }

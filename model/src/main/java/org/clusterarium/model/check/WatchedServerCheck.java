@@ -50,7 +50,7 @@ final class WatchedServerCheck {
     }
 
     /** The finding about a master that does not answer, with what the Sentinels will do about it. */
-    static Finding down(SentinelReports reports, String name, MasterReport master) {
+    static SentinelFinding.MasterDown down(SentinelReports reports, String name, MasterReport master) {
         FailoverOutlook outlook = FailoverOutlook.of(reports, name);
         return new SentinelFinding.MasterDown(
                 name,

@@ -10,6 +10,10 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.clusterarium.model.availability.Service;
+import org.clusterarium.model.availability.Stretch;
+import org.clusterarium.model.availability.Tolerances;
+import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.BusLink;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -32,6 +36,7 @@ import org.clusterarium.model.topology.SlotSet;
  *     order of id, empty where no node was asked
  * @param links the bus connections as each node last reported them, some seconds old; empty for servers before redis 7.0, and in recordings
  * @param sentinels the reports of the Sentinels that monitor its masters; empty where there are none
+ * @param stretches whether clients are served, as the ledger has decided it; empty if no ledger has judged this snapshot
  */
 public record DeploymentSnapshot(
         long timeMicros,
@@ -42,7 +47,8 @@ public record DeploymentSnapshot(
         ProbeReport probe,
         Map<NodeId, ClusterTopology> views,
         Map<NodeId, List<BusLink>> links,
-        SentinelReports sentinels) {
+        SentinelReports sentinels,
+        @RecordCodec.Unsaved List<Stretch> stretches) {
     public static final DeploymentSnapshot EMPTY = new DeploymentSnapshot(
             0, ClusterTopology.EMPTY, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
 
@@ -57,6 +63,21 @@ public record DeploymentSnapshot(
         nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
         views = Collections.unmodifiableMap(new TreeMap<>(views));
         links = Map.copyOf(links);
+        stretches = List.copyOf(stretches);
+    }
+
+    /** Creates a snapshot that no ledger has judged. */
+    public DeploymentSnapshot(
+            long timeMicros,
+            ClusterTopology topology,
+            List<HostStatus> hosts,
+            Map<NodeId, NodeStatus> nodes,
+            ClusterHealth health,
+            ProbeReport probe,
+            Map<NodeId, ClusterTopology> views,
+            Map<NodeId, List<BusLink>> links,
+            SentinelReports sentinels) {
+        this(timeMicros, topology, hosts, nodes, health, probe, views, links, sentinels, List.of());
     }
 
     /** Creates a snapshot without bus connections. */
@@ -99,6 +120,13 @@ public record DeploymentSnapshot(
         return nodes.values().stream().filter(NodeStatus::reachable).mapToLong(NodeStatus::asOfMicros).max().stream()
                 .filter(newest -> nowMicros - newest > MAX_ANSWER_AGE_MICROS)
                 .findAny();
+    }
+
+    /** Whether the service of some keys is unknown, and for longer than a move or a handover explains. */
+    public boolean hasLastingDoubt() {
+        return stretches.stream()
+                .anyMatch(stretch -> stretch.service().equals(Service.UNKNOWN)
+                        && timeMicros - stretch.began().latestMicros() > Tolerances.answerMicros(nodes.size()));
     }
 
     /** Whether every node that has given its view of the cluster knows all nodes. False without any view. */
@@ -300,22 +328,32 @@ public record DeploymentSnapshot(
 
     /** Returns a copy with the bus connections that the nodes have reported. */
     public DeploymentSnapshot withLinks(Map<NodeId, List<BusLink>> reported) {
-        return new DeploymentSnapshot(timeMicros, topology, hosts, nodes, health, probe, views, reported, sentinels);
+        return new DeploymentSnapshot(
+                timeMicros, topology, hosts, nodes, health, probe, views, reported, sentinels, stretches);
     }
 
     /** Returns a copy with other statuses of the nodes. */
     public DeploymentSnapshot withNodes(Map<NodeId, NodeStatus> other) {
-        return new DeploymentSnapshot(timeMicros, topology, hosts, other, health, probe, views, links, sentinels);
+        return new DeploymentSnapshot(
+                timeMicros, topology, hosts, other, health, probe, views, links, sentinels, stretches);
     }
 
     /** Returns a copy with another state of the cluster. */
     public DeploymentSnapshot with(ClusterHealth other) {
-        return new DeploymentSnapshot(timeMicros, topology, hosts, nodes, other, probe, views, links, sentinels);
+        return new DeploymentSnapshot(
+                timeMicros, topology, hosts, nodes, other, probe, views, links, sentinels, stretches);
+    }
+
+    /** Returns a copy with the decision of a ledger. */
+    public DeploymentSnapshot withStretches(List<Stretch> judged) {
+        return new DeploymentSnapshot(
+                timeMicros, topology, hosts, nodes, health, probe, views, links, sentinels, judged);
     }
 
     /** Returns a copy with another topology. */
     public DeploymentSnapshot with(ClusterTopology other) {
-        return new DeploymentSnapshot(timeMicros, other, hosts, nodes, health, probe, views, links, sentinels);
+        return new DeploymentSnapshot(
+                timeMicros, other, hosts, nodes, health, probe, views, links, sentinels, stretches);
     }
 
     /** Returns a copy with the reports of the Sentinels. Hosts on which nothing but a Sentinel runs are added, and a host lives while its Sentinel answers. */
@@ -330,7 +368,8 @@ public record DeploymentSnapshot(
                     ? host.with(ProcessState.RUNNING)
                     : host);
         }
-        return new DeploymentSnapshot(timeMicros, topology, all, nodes, health, probe, views, links, reports);
+        return new DeploymentSnapshot(
+                timeMicros, topology, all, nodes, health, probe, views, links, reports, stretches);
     }
 
     /** The name of the host of each node. */
@@ -343,7 +382,8 @@ public record DeploymentSnapshot(
 
     /** Returns a copy with other hosts. */
     public DeploymentSnapshot withHosts(List<HostStatus> others) {
-        return new DeploymentSnapshot(timeMicros, topology, others, nodes, health, probe, views, links, sentinels);
+        return new DeploymentSnapshot(
+                timeMicros, topology, others, nodes, health, probe, views, links, sentinels, stretches);
     }
 
     /** The host on which the server or Sentinel at this address runs. */

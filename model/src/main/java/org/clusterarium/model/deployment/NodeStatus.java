@@ -1,9 +1,11 @@
 package org.clusterarium.model.deployment;
 
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.clusterarium.model.availability.Cause;
 import org.clusterarium.model.loss.Reading;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.NodeId;
@@ -112,6 +114,13 @@ public record NodeStatus(
                 copying,
                 Set.of(),
                 "");
+    }
+
+    /** Why it refuses clients if it is their master, in the order in which the causes count. */
+    public Set<Cause> causes() {
+        Set<Cause> causes = EnumSet.noneOf(Cause.class);
+        obstacles.forEach(obstacle -> obstacle.cause().ifPresent(causes::add));
+        return causes;
     }
 
     /** Whether keys and memory are known. False for a node that never replied or is known only from logs. */

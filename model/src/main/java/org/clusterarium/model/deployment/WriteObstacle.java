@@ -1,6 +1,8 @@
 package org.clusterarium.model.deployment;
 
 import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.availability.Cause;
 
 /** Why a master may refuse writes of clients, according to INFO ({@code server.c}, processCommand). */
 public enum WriteObstacle {
@@ -45,4 +47,22 @@ public enum WriteObstacle {
     /** The obstacles that are sure to stop writes. */
     public static final List<WriteObstacle> PROVEN =
             List.of(APPEND_ONLY_FILE, REPLICAS, MEMORY, PAUSED, LOADING, MISCONF);
+
+    /** The refusal of clients that it proves. */
+    public Optional<Cause> cause() {
+        return Optional.ofNullable(
+                switch (this) {
+                    case LOADING -> Cause.LOADING;
+                    case BUSY -> Cause.BUSY;
+                    case CLUSTER_DOWN -> Cause.CLUSTER_DOWN;
+                    case MEMORY -> Cause.MEMORY;
+                    case APPEND_ONLY_FILE, MISCONF -> Cause.DISK;
+                    case REPLICAS -> Cause.REPLICAS;
+                    case PAUSED -> Cause.PAUSED;
+                    case ACL -> Cause.ACL;
+                    case ACL_READS -> Cause.ACL_READS;
+                    case NO_CONNECTIONS -> Cause.CONNECTIONS;
+                    case SNAPSHOT, CLIENTS_WAIT, CONNECTIONS, UNTOLD, AOF_REWRITE, AOF_MISSING, LOGIN -> null;
+                });
+    }
 }

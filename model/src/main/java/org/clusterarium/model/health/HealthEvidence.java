@@ -33,6 +33,10 @@ public final class HealthEvidence {
     List<Finding> strayKeys = List.of();
     Map<NodeId, String> unwritableFiles = Map.of();
     Optional<Polled> polled = Optional.empty();
+
+    /** The snapshot whose stretches say whether clients are served. Without it, the checks judge single answers. */
+    Optional<DeploymentSnapshot> judged = Optional.empty();
+
     Map<NodeId, Latencies.Slowness> slowNodes = Map.of();
     /** The settings that each silent server had at its last survey. */
     Map<NodeId, Map<String, String>> lastSettings = Map.of();
@@ -58,6 +62,12 @@ public final class HealthEvidence {
     /** Adds the evidence of a few seconds ago, which shows full syncs that start again. */
     public HealthEvidence after(HealthEvidence before) {
         earlier = before.servers;
+        return this;
+    }
+
+    /** Adds the decision of a ledger about the same answers. */
+    public HealthEvidence with(DeploymentSnapshot withStretches) {
+        judged = Optional.of(withStretches);
         return this;
     }
 

@@ -23,6 +23,7 @@ import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.health.Latencies.Slowness;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.Capability;
@@ -156,7 +157,8 @@ public final class HealthJudge {
             Map<NodeId, Map<String, String>> lastSettings,
             Map<NodeId, Slowness> slow) {
         Optional<Surveyed> upToDateSurvey = last.filter(one -> SurveyResult.isAlike(one.then(), shown));
-        DeploymentSnapshot now = last.map(one -> withTrials(shown, one)).orElse(shown);
+        DeploymentSnapshot now =
+                Testimony.judgeAlone(last.map(one -> withTrials(shown, one)).orElse(shown));
         Optional<ClusterObservation> surveyObservation =
                 last.map(one -> one.found().survey().observation());
         boolean hasSingleView = deployment.kind() == DeploymentKind.RECORDING
@@ -169,7 +171,7 @@ public final class HealthJudge {
                         : surveyObservation
                                 .map(one -> one.withViewsOf(now))
                                 .orElseGet(() -> ClusterObservation.of(now));
-        HealthEvidence evidence = new HealthEvidence(observation, now.sentinels());
+        HealthEvidence evidence = new HealthEvidence(observation, now.sentinels()).with(now);
         evidence.polled = Optional.of(new HealthEvidence.Polled(now, deployment.timeline(), hasSingleView));
         evidence.slowNodes = slow;
         evidence.lastSettings = lastSettings;
@@ -250,7 +252,7 @@ public final class HealthJudge {
         Diagnosis effective = underWay.map(diagnosis::during).orElse(diagnosis);
         boolean isSilent = SnapshotCheck.isSilent(now);
         // stay unsure if no server was ever seen, so that such a deployment does not count as healthy
-        boolean isUnsure = isSilent || now.nodes().isEmpty();
+        boolean isUnsure = isSilent || now.nodes().isEmpty() || now.hasLastingDoubt();
         Health.Circumstances usual = Health.Circumstances.of(suppression, now.timeMicros(), isUnsure);
         // no operation cuts the network
         boolean isPlanned = underWay.isPresent()

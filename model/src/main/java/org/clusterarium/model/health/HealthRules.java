@@ -10,8 +10,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.ClientTimeouts;
-import org.clusterarium.model.check.ClusterObservation;
-import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.FenceCheck;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
@@ -19,40 +17,32 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.LostImporters;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.OutageCheck;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.check.RecentLoss;
 import org.clusterarium.model.check.ReplicationCheck;
 import org.clusterarium.model.check.ReplicationFinding;
-import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.FailoverOutlook;
-import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.ParsedSentinelEvent;
-import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.LastingFaults;
-import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
 /** Turns evidence into findings. The command line, the window and the collector all call it, and none of them has a rule of its own. Pure. */
 public final class HealthRules {
-    private static final long MAX_REPORT_AGE_MICROS = 10_000_000;
 
     /** A cluster takes back the FAIL of a master with slots after twice the node timeout, which is 15 s by default. */
     private static final long FAIL_UNDO_MICROS = 30_000_000;
@@ -64,25 +54,12 @@ public final class HealthRules {
 
     /** Returns all findings, in the order of the checks. {@link Health#of} sorts them and gives the state. */
     public static List<Finding> findings(HealthEvidence evidence) {
-        List<Finding> findings = new ArrayList<>(WriteCheck.withRefusals(
-                findingsOfServers(evidence), evidence.topology(), evidence.troubles, evidence.routes));
-        evidence.polled.ifPresent(polled -> correctByPolls(
-                findings,
-                polled,
-                evidence.servers.map(ClusterObservation::views).orElse(List.of())));
-        // the polls of real servers probe for pauses themselves, and a survey with a slow server can be many seconds
-        // old
-        evidence.polled
-                .filter(any -> evidence.wantsAdvice)
-                .ifPresent(polled -> findings.removeIf(finding -> finding instanceof ServiceFinding.ClientsPaused paused
-                        && !polled.now().isPaused(paused.master())));
-        evidence.polled
-                .filter(any -> evidence.wantsAdvice)
-                .ifPresent(polled -> findings.replaceAll(new SplitEvidence(polled, evidence.servers)::corrected));
-        evidence.polled.ifPresent(polled ->
-                findings.removeIf(finding -> finding instanceof SentinelFinding.MasterDown down
-                        && isNewerThanSurvey(down.server(), polled, evidence)));
-        correctForRefusingMasters(findings, evidence);
+        List<Finding> checked = WriteCheck.withRefusals(
+                findingsOfServers(evidence), evidence.topology(), evidence.troubles, evidence.routes);
+        List<Finding> findings = new ArrayList<>(evidence.judged
+                .map(now -> new OutageCheck(now, checked).findings())
+                .orElse(checked));
+        evidence.polled.ifPresent(polled -> correctByPolls(findings, polled));
         evidence.polled
                 .filter(polled -> hasUnexplainedRefusal(findings, polled))
                 .ifPresent(any -> findings.add(new ServiceFinding.LabClientRefused()));
@@ -136,35 +113,6 @@ public final class HealthRules {
         }
     }
 
-    /**
-     * Sentinels replace a master that cannot save, and it stays a master until it can. It then takes no writes, so there is no split brain. Clients use its
-     * successor, so there is no outage.
-     */
-    private static void correctForRefusingMasters(List<Finding> findings, HealthEvidence evidence) {
-        Predicate<NodeId> cannotSave = master -> findings.contains(new ServiceFinding.DiskRefused(master, true));
-        List<Finding> falseSplits = findings.stream()
-                .filter(finding -> finding instanceof ReplicationFinding.SplitMasters split
-                        && split.masters().stream().anyMatch(cannotSave)
-                        && split.masters().stream().filter(cannotSave.negate()).count() < 2)
-                .toList();
-        findings.removeAll(falseSplits);
-        findings.replaceAll(finding -> finding instanceof ServiceFinding.DiskRefused disk
-                        && evidence.topology()
-                                .node(disk.node())
-                                .filter(evidence.sentinels::haveReplaced)
-                                .isPresent()
-                ? new ServiceFinding.DiskRefused(disk.node(), false)
-                : finding);
-    }
-
-    /** Whether a server answers the polls that the survey has not heard of. A Sentinel that has just begun to watch it has had no answer yet. */
-    private static boolean isNewerThanSurvey(NodeId server, HealthEvidence.Polled polled, HealthEvidence evidence) {
-        return polled.now().answers(server)
-                && evidence.servers.stream()
-                        .flatMap(survey -> survey.views().stream())
-                        .allMatch(view -> view.topology().node(server).isEmpty());
-    }
-
     /** Whether a lab's client has been refused for a while, and no other finding says so. */
     private static boolean hasUnexplainedRefusal(List<Finding> findings, HealthEvidence.Polled polled) {
         return findings.stream()
@@ -214,18 +162,10 @@ public final class HealthRules {
     private static List<Finding> findingsOfServers(HealthEvidence evidence) {
         List<Finding> findings = evidence.polled
                 .map(polled -> SnapshotCheck.check(polled.now(), evidence.servers))
-                .orElseGet(() -> HealthCheck.check(evidence.servers, evidence.sentinels).stream()
-                        .filter(finding -> !isHandover(finding, evidence))
-                        .toList());
+                .orElseGet(() -> HealthCheck.check(evidence.servers, evidence.sentinels));
         return evidence.earlier
                 .flatMap(earlier -> evidence.servers.map(now -> Progress.judge(findings, earlier, now)))
                 .orElse(findings);
-    }
-
-    private static boolean isHandover(Finding finding, HealthEvidence evidence) {
-        return finding instanceof SlotFinding.SlotsClaimedTwice claim
-                && evidence.earlier.isPresent()
-                && RivalOwners.isHandover(claim, evidence.earlier.get(), evidence.servers.orElseThrow());
     }
 
     private static List<Finding> findingsOfStoredState(HealthEvidence evidence) {
@@ -252,14 +192,10 @@ public final class HealthRules {
                 .anyMatch(reachable -> reachable.hostAndPort().equals(address));
     }
 
-    private static void correctByPolls(List<Finding> findings, HealthEvidence.Polled polled, List<NodeView> views) {
-        findings.replaceAll(finding -> correctedByPolls(finding, polled, views));
-        findings.removeIf(finding -> finding instanceof SlotFinding.SlotsWithoutOwner holes
-                && holes.slots().isEmpty());
+    private static void correctByPolls(List<Finding> findings, HealthEvidence.Polled polled) {
+        findings.replaceAll(finding -> correctedByPolls(finding, polled));
         findings.removeIf(finding -> finding instanceof ReplicationFinding.SeveralMasters several
                 && several.masters().size() < 2);
-        findings.removeIf(
-                finding -> finding instanceof SentinelFinding.MasterDown down && hasJustSwitched(down, polled));
         // a survey may have seen the new master of a replica, while the offsets are those of the poll before it
         findings.removeIf(finding -> finding instanceof ReplicationFinding.ReplicaLags lag
                 && !polled.now().topology().follows(lag.replica(), lag.master()));
@@ -285,38 +221,7 @@ public final class HealthRules {
                                 .isPresent());
     }
 
-    /** Whether a Sentinel has just published a new master that answers. The reports can be seconds older than that event, because they wait for a Sentinel that hangs. */
-    private static boolean hasJustSwitched(SentinelFinding.MasterDown down, HealthEvidence.Polled polled) {
-        long now = polled.now().timeMicros();
-        return polled.timeline().events(now - MAX_REPORT_AGE_MICROS, now + 1).stream()
-                .flatMap(event -> event instanceof TraceEvent.SentinelPublished published
-                                && published.event().equals("+switch-master")
-                        ? Stream.of(ParsedSentinelEvent.of(published.event(), published.text()))
-                        : Stream.empty())
-                .filter(switched -> switched.rest().equals(down.master()))
-                .reduce((earlier, later) -> later)
-                .flatMap(ParsedSentinelEvent::subject)
-                .map(AddressId::of)
-                .filter(successor ->
-                        !successor.equals(down.server()) && polled.now().answers(successor))
-                .isPresent();
-    }
-
-    /** Whether the Sentinels hold the master to be down, and one of its replicas answers as a master. */
-    private static boolean hasPromoted(SentinelFinding.MasterDown down, DeploymentSnapshot now) {
-        return now.sentinels().opinions(down.master()).stream()
-                .map(SentinelReports.Opinion::master)
-                .filter(master -> master.instance().state() != InstanceReport.DownState.UP)
-                .flatMap(master -> master.servers().stream())
-                .map(AddressId::of)
-                .filter(server -> !server.equals(down.server()) && now.answers(server))
-                .anyMatch(server -> now.topology()
-                        .node(server)
-                        .filter(ClusterNode::isMaster)
-                        .isPresent());
-    }
-
-    private static Finding correctedByPolls(Finding finding, HealthEvidence.Polled polled, List<NodeView> views) {
+    private static Finding correctedByPolls(Finding finding, HealthEvidence.Polled polled) {
         return switch (finding) {
             case MembershipFinding.NodeFailed down
             when hasJustReturned(down.node(), polled) -> new MembershipFinding.StillFlagged(down.node());
@@ -324,52 +229,15 @@ public final class HealthRules {
             case MembershipFinding.NotAsked silent
             when isStarting(silent.node(), polled) || wasReplacedWhileDown(silent.node(), polled) ->
                 new MembershipFinding.NodeFailed(silent.node(), List.of());
-            // The polls can see the promotion before the Sentinels report it.
-            case SentinelFinding.MasterDown down
-            when down.hindrance() == FailoverOutlook.Obstacle.NONE && hasPromoted(down, polled.now()) ->
-                new SentinelFinding.MasterDown(
-                        down.master(),
-                        down.server(),
-                        FailoverOutlook.Obstacle.UNDER_WAY,
-                        down.successors(),
-                        down.downAfterMillis());
-            // A user can end or cause MISCONF by a setting, which a survey reads only seconds later.
-            case ServiceFinding.DiskRefused disk
-            when polled.now().answers(disk.node()) ->
-                new ServiceFinding.DiskRefused(disk.node(), polled.now().isStoppedByDisk(disk.node()));
             // Name no reporters, because a single topology does not show them.
             case MembershipFinding.NodeFailed down
             when polled.hasSingleView() -> new MembershipFinding.NodeFailed(down.node(), List.of());
-            // The timeline can prove a split brain where the servers cannot: a restarted master has forgotten its
-            // replica.
-            case ReplicationFinding.SeveralMasters several
-            when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->
-                new ReplicationFinding.SplitMasters(
-                        several.masters().stream().filter(polled.now()::answers).toList());
             // the survey may have asked a master that has died since
             case ReplicationFinding.SeveralMasters several ->
                 new ReplicationFinding.SeveralMasters(
                         several.masters().stream().filter(polled.now()::answers).toList());
-            case SlotFinding.SlotsWithoutOwner holes ->
-                new SlotFinding.SlotsWithoutOwner(
-                        SlotHoles.confirmed(holes.slots(), views, polled.now(), polled.timeline()));
-            // Set the length of the silence to 0. The survey is seconds old, and the display counts the time itself.
-            case MembershipFinding.MasterSilent silent ->
-                mayElect(polled.now())
-                        ? new MembershipFinding.MasterSilent(
-                                silent.master(), silent.replicas(), 0, silent.withinSeconds())
-                        : new MembershipFinding.MasterSilent(silent.master(), List.of(), 0, 0);
             default -> finding;
         };
-    }
-
-    /** Whether most masters can vote. One that has stopped answering this program cannot, although its replicas notice a hang only later. */
-    private static boolean mayElect(DeploymentSnapshot now) {
-        return Voters.of(
-                        now.topology(),
-                        master -> Stream.ofNullable(now.nodes().get(master.id()))
-                                .noneMatch(status -> !status.reachable() && status.asOfMicros() > 0))
-                .hasMajority();
     }
 
     /** Whether a replica outside a cluster had lost this master before it took over, and the master has not answered since. */

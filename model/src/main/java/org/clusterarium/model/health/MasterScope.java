@@ -64,15 +64,18 @@ public final class MasterScope {
         Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(now.nodes());
         nodes.keySet().retainAll(own);
         return new DeploymentSnapshot(
-                now.timeMicros(),
-                now.topology()
-                        .with(now.topology().nodes().stream()
-                                .filter(node -> own.contains(node.id()))
-                                .toList()),
-                now.hosts(),
-                nodes,
-                now.health(),
-                now.probe());
+                        now.timeMicros(),
+                        now.topology()
+                                .with(now.topology().nodes().stream()
+                                        .filter(node -> own.contains(node.id()))
+                                        .toList()),
+                        now.hosts(),
+                        nodes,
+                        now.health(),
+                        now.probe())
+                .withStretches(now.stretches().stream()
+                        .filter(stretch -> stretch.shard().name().equals(name))
+                        .toList());
     }
 
     /** Returns the verdict for this master alone. */
@@ -124,11 +127,14 @@ public final class MasterScope {
                 incident.addresses()));
     }
 
-    /** Whether this master was lost at that time. A WritesRefused fact names no master, so it is matched by time. */
+    /** Whether this master was the last to be lost by that time. A WritesRefused fact names no master, so it is matched by time. */
     private boolean hasLostMasterAt(Incident incident, long micros) {
-        return incident.facts().stream()
+        List<IncidentFact> losses = incident.facts().stream()
                 .filter(fact -> fact instanceof IncidentFact.MasterFailed || fact instanceof IncidentFact.CutOff)
-                .anyMatch(fact -> fact.timeMicros() == micros && isConcernedBy(fact));
+                .filter(fact -> fact.timeMicros() <= micros)
+                .toList();
+        return losses.stream()
+                .anyMatch(fact -> fact.timeMicros() == losses.getLast().timeMicros() && isConcernedBy(fact));
     }
 
     /** Whether a fact is an answer about the writes of all masters, or says that one has lost none. It gives no master an incident. */

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -64,24 +63,9 @@ final class Episode {
         return isRelated && symptoms.size() < MAX_SYMPTOMS;
     }
 
-    /** Notes the state of the deployment, and the findings that it rests on. */
-    void note(HealthState state, List<Finding> findings) {
-        if (state == HealthState.OUTAGE && symptoms.stream().anyMatch(Symptom::isCertain)) {
-            confirmCauseOfOutage(findings);
-        }
-        // count an unknown state or an unconfirmed outage only as a risk; certain symptoms can make the incident worse
-        boolean isUnconfirmedOutage = state == HealthState.OUTAGE
-                && symptoms.stream().noneMatch(symptom -> explainsOutage(symptom, findings));
-        worst = worse(worst, state == HealthState.UNKNOWN || isUnconfirmedOutage ? HealthState.AT_RISK : state);
-    }
-
-    /** The silence of a master explains only an outage that is blamed on it. Its last answer also makes a failover look like a split brain. */
-    private static boolean explainsOutage(Symptom symptom, List<Finding> findings) {
-        return symptom.isCertain()
-                && symptom.lasts()
-                && (symptom.impliedState() == HealthState.OUTAGE
-                        || symptom.impliedState() == HealthState.UNKNOWN && symptom.isProvenBy(findings)
-                        || symptom.facts().anyMatch(Incident::isOutageFinding));
+    /** Notes the state of the deployment. Only a certain symptom makes an incident worse than a risk. */
+    void note(HealthState state) {
+        worst = worse(worst, state.mayBeOutage() ? HealthState.AT_RISK : state);
     }
 
     /** Notes the addresses of servers that may be gone when the report is read. */
@@ -90,22 +74,6 @@ final class Episode {
         now.topology().nodes().stream()
                 .filter(node -> !node.address().host().isEmpty())
                 .forEach(node -> addresses.putIfAbsent(node.id(), node.address().withoutBus()));
-    }
-
-    /** Confirms the ongoing outage symptoms unless one is certain already. A reported incident becomes an outage at once, and must then show the cause. */
-    private void confirmCauseOfOutage(List<Finding> findings) {
-        List<Symptom> causes = symptoms.stream()
-                .filter(symptom -> symptom.impliedState() == HealthState.OUTAGE && symptom.lasts())
-                .filter(symptom -> symptom.isCertain() || symptom.isProvenBy(findings))
-                .toList();
-        if (causes.stream().noneMatch(Symptom::isCertain)) {
-            // the failure of a master begins at the same moment as its refused writes
-            symptoms.stream()
-                    .filter(symptom -> symptom.impliedState() != HealthState.HEALTHY && symptom.lasts())
-                    .filter(symptom -> symptom.isProvenBy(findings))
-                    .filter(symptom -> causes.stream().anyMatch(cause -> cause.sinceMicros() == symptom.sinceMicros()))
-                    .forEach(Symptom::confirm);
-        }
     }
 
     boolean isOver(long nowMicros) {
@@ -131,9 +99,15 @@ final class Episode {
                                 gap.filter(fact -> fact.timeMicros() == startMicros.orElseThrow()).stream(),
                                 certain.stream().flatMap(Symptom::facts))
                         .distinct()
-                        .sorted(Comparator.comparingLong(IncidentFact::timeMicros))
+                        .sorted(Comparator.comparingLong(IncidentFact::timeMicros)
+                                .thenComparing(Episode::rank))
                         .toList(),
                 addresses));
+    }
+
+    /** Of the facts of one moment, a gap comes first, and then the cause. */
+    private static int rank(IncidentFact fact) {
+        return fact instanceof IncidentFact.Gap ? 0 : fact instanceof IncidentFact.OfHost ? 1 : 2;
     }
 
     private static HealthState worse(HealthState one, HealthState other) {

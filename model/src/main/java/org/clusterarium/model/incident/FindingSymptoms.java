@@ -1,7 +1,6 @@
 package org.clusterarium.model.incident;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.OutageCheck;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
@@ -28,44 +28,30 @@ final class FindingSymptoms {
     private static final long WARM_UP_MICROS = 20_000_000;
     /** A reshard counts as running for this long after a slot has moved. A survey that saw it is as old. */
     private static final long RESHARD_MICROS = 10_000_000;
-    /** Two masters that were seen for a shorter time can be a mix of answers from before and after a planned failover. */
-    private static final long SPLIT_BRAIN_MICROS = 3_000_000;
 
     /** Even over a slow link, every server and Sentinel has answered twice within this time, or counts as silent. */
     private static final long MAX_MIX_MICROS = 20_000_000;
 
     /** Kinds of findings that {@link NodeSymptoms} or {@link SentinelSymptoms} report better. */
     private static final Set<Class<?>> NODE_FINDINGS = Set.of(
-            SlotFinding.SlotsOfFailedOwner.class,
-            SlotFinding.ClusterDown.class,
             MembershipFinding.NodeFailed.class,
             MembershipFinding.StillFlagged.class,
             MembershipFinding.NodeSuspected.class,
-            MembershipFinding.MasterSilent.class,
             MembershipFinding.NotAsked.class,
             PlacementFinding.MasterWithoutReplica.class,
-            ServiceFinding.NoMaster.class,
-            SentinelFinding.MasterDown.class,
             SentinelFinding.Dead.class,
             SentinelFinding.Silent.class);
 
     /**
      * What identifies a symptom.
      *
-     * @param master for findings of which each stops the writes of one master; else empty
+     * @param node for a finding that each server can have on its own; else empty
      */
-    private record Kind(Class<?> type, Optional<NodeId> master) {
+    private record Kind(Class<?> type, Optional<NodeId> node) {
         static Kind of(Finding finding) {
             return new Kind(
                     finding.getClass(),
-                    switch (finding) {
-                        case ServiceFinding.MemoryFull full -> Optional.of(full.master());
-                        case ServiceFinding.TooFewReplicas few -> Optional.of(few.master());
-                        case ServiceFinding.ClientsPaused paused -> Optional.of(paused.master());
-                        case ServiceFinding.AclRefusesWrites denied -> Optional.of(denied.master());
-                        case ServiceFinding.DiskRefused disk -> Optional.of(disk.node());
-                        default -> Optional.empty();
-                    });
+                    finding instanceof ServiceFinding.DiskRefused disk ? Optional.of(disk.node()) : Optional.empty());
         }
     }
 
@@ -75,15 +61,13 @@ final class FindingSymptoms {
     private boolean hasSeenService;
     private boolean hasBegunInOutage;
 
-    private boolean isInIncident;
     private boolean isWarmedUp;
     private final Consumer<Symptom> report;
     /** Kinds of pre-existing risks, and when each was last seen. */
     private final Map<Kind, Long> baseline = new HashMap<>();
 
     private final Map<Kind, Symptom> symptoms = new HashMap<>();
-    /** The kinds whose present symptom began as an outage. */
-    private final Set<Kind> begunAsOutage = new HashSet<>();
+
     /** When a server was last seen to be lost; far in the past if never. */
     private long lastLossMicros = Long.MIN_VALUE / 2;
 
@@ -152,7 +136,7 @@ final class FindingSymptoms {
         settled = found.keySet().stream()
                 .filter(kind -> firstSeenMicros.getOrDefault(kind, nowMicros) <= answersSinceMicros(kind))
                 .collect(Collectors.toSet());
-        endWhereSeverityChanged(found, changeMicros);
+
         boolean hasNoRecentLoss = nowMicros - lastLossMicros >= Episode.SETTLE_MICROS;
         found.forEach((kind, finding) -> {
             boolean isRiskOfOperation = isOperationRunning && finding.state() != HealthState.OUTAGE && !lasts(kind);
@@ -163,7 +147,7 @@ final class FindingSymptoms {
                 symptom.resume();
                 boolean isOutage = finding.state() == HealthState.OUTAGE;
                 boolean isOwnKind = !NODE_FINDINGS.contains(finding.getClass()) || isLossOfHiddenReplica(finding);
-                boolean mayBecomeCertain = isOutage ? hasNoRecentLoss || isOwnKind : hasNoRecentLoss && isOwnKind;
+                boolean mayBecomeCertain = isOwnKind && (isOutage || hasNoRecentLoss);
                 if (mayBecomeCertain && !mayStillBeHandover(finding, symptom, nowMicros)) {
                     symptom.seen(nowMicros);
                 }
@@ -192,12 +176,6 @@ final class FindingSymptoms {
             boolean mayBeHidden = isOperationRunning && mayBeHiddenByOperation(kind) && symptom.isCertain();
             if (!found.containsKey(kind) && !mayBeHidden && symptom.lasts()) {
                 symptom.end(changeMicros);
-                // Sentinels demote a returned master before its split brain can outlast a planned failover
-                if (kind.type() == ReplicationFinding.SplitMasters.class
-                        && settled.contains(kind)
-                        && changeMicros - symptom.sinceMicros() >= SPLIT_BRAIN_MICROS) {
-                    symptom.confirm();
-                }
             }
         });
         // short sightings must not add up: each can be a mix of answers from different moments
@@ -218,8 +196,7 @@ final class FindingSymptoms {
 
     /** Whether a finding may be nothing but a mix of answers from before and after a failover. */
     private boolean mayBeMixOfMoments(Finding finding) {
-        return (Incident.mayBeHandover(finding)
-                        || finding instanceof ReplicationFinding
+        return (finding instanceof ReplicationFinding
                         || finding instanceof PlacementFinding
                         || finding instanceof SentinelFinding.Disagree
                         || finding instanceof SentinelFinding.FollowsOutsider)
@@ -228,14 +205,8 @@ final class FindingSymptoms {
 
     /** Whether a planned failover, seen through answers of different moments, can still explain a finding. */
     private boolean mayStillBeHandover(Finding finding, Symptom symptom, long nowMicros) {
-        // over a slow link, the probe for a pause reports it after its end
-        boolean followsPromotion = symptom.sinceMicros() - lastPromotionMicros < Incident.MAX_HANDOVER_MICROS;
-        boolean isStepOfHandover = followsPromotion
-                        && (finding instanceof ReplicationFinding.ReplicaLinkDown
-                                || finding instanceof ServiceFinding.ClientsPaused)
-                || (isInIncident || finding instanceof SlotFinding.SlotsClaimedTwice)
-                        && !(finding instanceof ReplicationFinding.ReplicaLinkDown)
-                        && Incident.mayBeHandover(finding);
+        boolean isStepOfHandover = finding instanceof ReplicationFinding.ReplicaLinkDown
+                && symptom.sinceMicros() - lastPromotionMicros < Incident.MAX_HANDOVER_MICROS;
         long micros = nowMicros - symptom.sinceMicros();
         return isStepOfHandover && micros < Incident.MAX_HANDOVER_MICROS
                 || mayBeMixOfMoments(finding) && micros < MAX_MIX_MICROS;
@@ -264,22 +235,6 @@ final class FindingSymptoms {
                         .isEmpty();
     }
 
-    /** Tells whether an incident is open for another reason. A planned failover would make that an outage, so its findings must first outlast it. */
-    void setInIncident(boolean isOpen) {
-        isInIncident = isOpen;
-    }
-
-    /** Whether all outages among these findings may be a planned failover within an open incident. */
-    boolean showsOnlyHandover(Health health) {
-        return isInIncident
-                && health.findings().stream()
-                        .filter(finding -> finding.state() == HealthState.OUTAGE)
-                        .allMatch(finding -> Incident.mayBeHandover(finding)
-                                && Optional.ofNullable(symptoms.get(Kind.of(finding)))
-                                        .filter(Symptom::isCertain)
-                                        .isEmpty());
-    }
-
     /** Forgets the symptoms after a gap in the polls. The risks from before it count as pre-existing, and all others as new. */
     void restart(long nowMicros) {
         symptoms.clear();
@@ -297,34 +252,11 @@ final class FindingSymptoms {
         return finding instanceof ServiceFinding.OperationUnfinished || finding instanceof SlotFinding;
     }
 
-    /** A finding can turn from an outage into a risk, and back: a master cannot save, but clients use its successor. Each period gets a symptom of its own. */
-    private void endWhereSeverityChanged(Map<Kind, Finding> found, long changeMicros) {
-        found.forEach((kind, finding) -> {
-            Symptom symptom = symptoms.get(kind);
-            if (symptom != null && begunAsOutage.contains(kind) != (finding.state() == HealthState.OUTAGE)) {
-                if (symptom.lasts()) {
-                    symptom.end(changeMicros);
-                }
-                symptoms.remove(kind);
-            }
-        });
-    }
-
     private Symptom begin(Finding finding, long sinceMicros) {
-        begunAsOutage.remove(Kind.of(finding));
-        if (finding.state() == HealthState.OUTAGE) {
-            begunAsOutage.add(Kind.of(finding));
-        }
-        HealthState implied = switch (finding.state()) {
-            case OUTAGE -> NODE_FINDINGS.contains(finding.getClass()) ? HealthState.HEALTHY : HealthState.OUTAGE;
-            case UNKNOWN -> HealthState.UNKNOWN;
-            case AT_RISK, MAINTENANCE, HEALTHY -> HealthState.HEALTHY;
-        };
+        HealthState implied = finding.state().mayBeOutage() ? finding.state() : HealthState.HEALTHY;
         Symptom symptom =
                 Symptom.of(sinceMicros, implied, until -> new IncidentFact.NewFinding(sinceMicros, finding, until));
-        // every planned failover pauses writes for a moment, so a pause must last
-        report.accept(symptom.provenBy(
-                any -> !(finding instanceof ServiceFinding.ClientsPaused) && !mayBeMixOfMoments(finding)));
+        report.accept(symptom);
         return symptom;
     }
 
@@ -333,6 +265,7 @@ final class FindingSymptoms {
         Map<Kind, Finding> kinds = new LinkedHashMap<>();
         health.findings().stream()
                 .filter(finding -> finding.severity() != Finding.Severity.NOTE)
+                .filter(finding -> !OutageCheck.isOfLedger(finding))
                 // this comes and goes with the replicas, but the Sentinels were missing all the time
                 .filter(finding -> !(finding instanceof ReplicationFinding.NoAutomaticFailover))
                 // the count follows every broken move, and only its result is news

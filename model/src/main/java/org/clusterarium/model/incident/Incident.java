@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.clusterarium.model.availability.Span;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
@@ -174,14 +175,6 @@ public record Incident(
                 : 0;
     }
 
-    /** Whether a planned failover can show this outage for some seconds. */
-    static boolean mayBeHandover(Finding finding) {
-        return finding.state() == HealthState.OUTAGE
-                && (HANDOVER_FINDINGS.contains(finding.getClass())
-                        || finding instanceof SlotFinding.SlotsClaimedTwice
-                        || finding instanceof ReplicationFinding.SplitMasters);
-    }
-
     /** The period in which no server answers, if its end was not seen. */
     public Optional<IncidentFact> silence() {
         return facts.stream()
@@ -271,8 +264,17 @@ public record Incident(
         return facts.stream().anyMatch(fact -> fact instanceof IncidentFact.Gap && fact.timeMicros() == micros);
     }
 
-    /** Whether a server is still away, or anything else that it reports still lasts. */
-    public boolean hasOngoingFact() {
+    /** The span in which the start or end of an outage lies that is dated to this moment. */
+    public Span spanOf(long micros) {
+        return facts.stream()
+                .flatMap(fact -> fact instanceof IncidentFact.Imprecise span && span.timeMicros() == micros
+                        ? Stream.of(new Span(span.earliestMicros(), span.latestMicros()))
+                        : Stream.empty())
+                .reduce(Span.at(micros), Span::with);
+    }
+
+    /** The servers that have failed or were cut off, and have not returned. */
+    public Set<NodeId> absentServers() {
         Set<NodeId> away = new HashSet<>();
         for (IncidentFact fact : facts) {
             switch (fact) {
@@ -283,7 +285,12 @@ public record Incident(
                 default -> {}
             }
         }
-        return !away.isEmpty()
+        return away;
+    }
+
+    /** Whether a server is still away, or anything else that it reports still lasts. */
+    public boolean hasOngoingFact() {
+        return !absentServers().isEmpty()
                 || facts.stream()
                         .anyMatch(fact -> fact instanceof IncidentFact.Lasting lasting
                                 && lasting.untilMicros().isEmpty());

@@ -1,5 +1,6 @@
 package org.clusterarium.model.incident;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.check.Finding;
@@ -47,6 +48,23 @@ public sealed interface IncidentFact {
      */
     @WireName("WritesMayBeLost")
     record WritesMayBeLost(long timeMicros, Optional<NodeId> master, OptionalLong afterMicros) implements LossAnswer {}
+
+    /** The common cause of the failures on one host. */
+    sealed interface OfHost extends IncidentFact {
+        String host();
+    }
+
+    /** All servers and Sentinels of a host stopped answering together, and others have lost them too. */
+    @WireName("HostDown")
+    record HostDown(long timeMicros, String host, List<NodeId> servers) implements OfHost {}
+
+    /** The servers of a host answered this program, but they and the others had lost each other. */
+    @WireName("HostCutOff")
+    record HostCutOff(long timeMicros, String host, List<NodeId> servers, boolean isInCluster) implements OfHost {}
+
+    /** The start or end of an outage that is dated to this moment can lie anywhere in this span. */
+    @WireName("Imprecise")
+    record Imprecise(long timeMicros, long earliestMicros, long latestMicros) implements IncidentFact {}
 
     /** A master stopped answering. */
     @WireName("MasterFailed")

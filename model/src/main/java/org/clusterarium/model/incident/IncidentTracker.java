@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import org.clusterarium.model.availability.Service;
+import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.ProcessState;
 
 /**
  * Detects the incidents of one deployment from its polls. An incident begins when a server fails or a new finding appears, and ends when all that is gone again.
@@ -42,14 +43,12 @@ public final class IncidentTracker {
     /** When the first snapshot after a gap was taken; empty once watching has gone on. */
     private OptionalLong wokeMicros = OptionalLong.empty();
 
-    /** Whether the empty servers of a lab are yet to become a cluster. Real servers without slots may have lost them, so they count at once. */
-    private boolean awaitsCluster(DeploymentSnapshot poll, Health health) {
-        if (poll.topology().isUnformed()
-                && poll.hosts().stream().anyMatch(host -> host.state() != ProcessState.UNKNOWN)) {
-            isForming = true;
-            return true;
-        }
-        return isForming && health.state() == HealthState.OUTAGE;
+    /** Whether empty servers are yet to become a cluster. Servers that lose their slots later have an outage. */
+    private boolean awaitsCluster(DeploymentSnapshot poll) {
+        isForming |= poll.topology().isUnformed();
+        return isForming
+                && (poll.stretches().isEmpty()
+                        || !poll.stretches().stream().map(Stretch::service).allMatch(Service.SERVED::equals));
     }
 
     /** Compares each poll with the one before it. */
@@ -57,6 +56,7 @@ public final class IncidentTracker {
         private NodeSymptoms nodes = new NodeSymptoms(this::add);
         private SentinelSymptoms sentinels = new SentinelSymptoms(this::add);
         private LoginSymptoms logins = new LoginSymptoms(this::add);
+        private OutageSymptoms outages = new OutageSymptoms(this::add);
         private final AnswerTimes answers = new AnswerTimes();
         private final AnswerTimes reports = new AnswerTimes();
         /** Present during the first poll, and the first after a gap. */
@@ -71,8 +71,11 @@ public final class IncidentTracker {
         private boolean wasServing;
 
         private long nowMicros;
+        private long watchedSinceMicros;
 
         Watch(PollResult first) {
+            watchedSinceMicros = first.timeMicros();
+            nodes.resumeAt(watchedSinceMicros);
             last = first;
             lastAnswered = first;
             gap = Optional.of(IncidentFact.Gap.before(first.timeMicros()));
@@ -90,10 +93,12 @@ public final class IncidentTracker {
                 nodes = nodes.afterGap();
                 sentinels = new SentinelSymptoms(this::add);
                 logins = new LoginSymptoms(this::add);
+                outages = new OutageSymptoms(this::add);
                 noAnswer = Optional.empty();
                 findings.ifPresent(known -> known.restart(now.timeMicros()));
             }
-            nodes.resumeAt(now.timeMicros());
+            watchedSinceMicros = now.timeMicros();
+            nodes.resumeAt(watchedSinceMicros);
         }
 
         void note(PollResult now, Health health) {
@@ -131,6 +136,7 @@ public final class IncidentTracker {
                 }
                 if (now.hasPromotionSince(last)) {
                     findings.orElseThrow().notePromotion(nowMicros);
+                    outages.notePromotion(nowMicros);
                 }
                 if (now.hasOtherSlotsThan(last)) {
                     findings.orElseThrow().noteSlotMove(nowMicros);
@@ -138,6 +144,11 @@ public final class IncidentTracker {
                 findings.orElseThrow().noteAnswersSince(answers.earliestMicros(), reports.earliestMicros());
                 findings.orElseThrow().note(health, hasLoss, isOperating, nowMicros, changeMicros);
             }
+            outages.note(
+                    now.snapshot(),
+                    health.findings(),
+                    isOperating,
+                    new OutageSymptoms.Dates(changeMicros, nodes::lossOf, watchedSinceMicros));
             logins.note(now, changeMicros);
             losses.symptoms(recent.values(), nowMicros).forEach(this::add);
             last = now;
@@ -178,10 +189,11 @@ public final class IncidentTracker {
     /**
      * Takes the next poll into account.
      *
+     * @param snapshot with the stretches of the ledger
      * @param health of the deployment at that poll
      */
     public void note(DeploymentSnapshot snapshot, Health health) {
-        if (watch.isEmpty() && awaitsCluster(snapshot, health)) {
+        if (watch.isEmpty() && awaitsCluster(snapshot)) {
             return;
         }
         losses.note(snapshot, isOperating);
@@ -209,16 +221,8 @@ public final class IncidentTracker {
             }
             current.resume(now);
         }
-        boolean isInIncident = recent.values().stream()
-                .anyMatch(one -> one.endMicros().isEmpty() && !one.isHandover(now.timeMicros()));
-        current.findings.ifPresent(known -> known.setInIncident(isInIncident));
         current.note(now, health);
-        boolean isHandover = health.state() == HealthState.OUTAGE
-                && current.findings
-                        .filter(known -> known.showsOnlyHandover(health))
-                        .isPresent();
-        newest().ifPresent(
-                        episode -> episode.note(isHandover ? HealthState.AT_RISK : health.state(), health.findings()));
+        newest().ifPresent(episode -> episode.note(health.state()));
         open.forEach(episode -> episode.rememberAddresses(snapshot));
         open.forEach(episode -> episode.report(now.timeMicros()).ifPresent(one -> recent.put(one.startMicros(), one)));
         open.removeIf(episode -> episode.isOver(now.timeMicros()));

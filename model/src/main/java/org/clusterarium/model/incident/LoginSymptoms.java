@@ -22,10 +22,9 @@ final class LoginSymptoms {
         for (ClusterNode node : now.topology().nodes()) {
             if (now.snapshot().refusesLogin(node.id()) && !refusing.containsKey(node.id())) {
                 Symptom symptom = Symptom.of(
-                                changeMicros,
-                                now.topology().isServing(node) ? HealthState.UNKNOWN : HealthState.HEALTHY,
-                                until -> new IncidentFact.LoginRefused(changeMicros, node.id(), until))
-                        .provenBy(any -> false);
+                        changeMicros,
+                        now.topology().isServing(node) ? HealthState.UNKNOWN : HealthState.HEALTHY,
+                        until -> new IncidentFact.LoginRefused(changeMicros, node.id(), until));
                 refusing.put(node.id(), symptom);
                 report.accept(symptom);
             }

@@ -121,9 +121,7 @@ final class LossAnswers {
                             && !own.contains(change.number());
             if (isUnshown && announcedMicros.putIfAbsent(change.number(), nowMicros) == null) {
                 Symptom loss = new Symptom(
-                                nowMicros,
-                                isCertain ? HealthState.OUTAGE : HealthState.HEALTHY,
-                                (_, _) -> Stream.empty())
+                                nowMicros, isCertain ? HealthState.OUTAGE : HealthState.HEALTHY, _ -> Stream.empty())
                         .confirm();
                 loss.end(nowMicros);
                 symptoms.add(loss);

@@ -5,9 +5,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.availability.Cause;
+import org.clusterarium.model.availability.Service;
+import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
@@ -119,32 +121,15 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
         return status == null || !status.reachable() || timeMicros - status.asOfMicros() > timeout;
     }
 
+    /** Whether the ledger says that clients are refused because this master is lost. */
+    boolean isLostToClients(NodeId master) {
+        Service lost = new Service.Refused(Cause.LOST, Optional.of(master));
+        return snapshot.stretches().stream().map(Stretch::service).anyMatch(lost::equals);
+    }
+
     /** Whether the node does not answer, or its peers report it as down. */
     boolean isLost(ClusterNode node) {
         return isSilent(node) || isReportedDown(node);
-    }
-
-    /** Whether a master that has been silent for seconds still works: its replicas have got new data since an earlier poll, or its Sentinels reach it. */
-    boolean showsLifeOf(NodeId master, PollResult before) {
-        NodeStatus last = snapshot.nodes().get(master);
-        if (last == null || last.reachable() || before.timeMicros - last.asOfMicros() <= HANGING_MICROS) {
-            return false;
-        }
-        return topology()
-                        .node(master)
-                        .filter(snapshot::isReachedOnlyBySentinels)
-                        .isPresent()
-                || topology().replicasOf(master).stream().anyMatch(replica -> hasGotData(replica.id(), before));
-    }
-
-    private boolean hasGotData(NodeId replica, PollResult before) {
-        NodeStatus was = before.snapshot.nodes().get(replica);
-        NodeStatus is = snapshot.nodes().get(replica);
-        return was != null
-                && is != null
-                && was.masterLinkUp()
-                && is.masterLinkUp()
-                && is.replicationOffset() > was.replicationOffset();
     }
 
     /** When a silent node stopped, as far as polls can tell. */
@@ -199,20 +184,5 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
         return replicasOf(master)
                 .map(replica -> snapshot.nodes().get(replica.id()))
                 .anyMatch(status -> status != null && status.masterLinkUp());
-    }
-
-    /** Whether this master has live replicas, and all of them have lost their link to it. */
-    boolean hasLostReplicaLinks(ClusterNode master) {
-        return replicasOf(master.id()).anyMatch(replica -> snapshot.hasLostLink(replica.id(), master.id()))
-                && !hasLinkedReplica(master.id());
-    }
-
-    /** Whether the cluster is down for some of these slots. One node can be down alone, while the owner of the slots serves them. */
-    boolean isClusterDownFor(SlotSet slots) {
-        return isClusterDown() && !slots.minus(snapshot.health().coveredSlots()).isEmpty();
-    }
-
-    boolean isClusterDown() {
-        return topology().has(Capability.SLOTS) && !snapshot.health().ok();
     }
 }

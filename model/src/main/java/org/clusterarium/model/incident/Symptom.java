@@ -1,13 +1,10 @@
 package org.clusterarium.model.incident;
 
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 
 /** A problem observed over a period, from its first to its last sighting. Incidents include it only once it is certain. */
@@ -16,17 +13,16 @@ final class Symptom {
     static final long CERTAIN_MICROS = 2_000_000;
 
     private final HealthState impliedState;
-    private final BiFunction<Long, OptionalLong, Stream<IncidentFact>> facts;
-    private long sinceMicros;
+    private final Function<OptionalLong, Stream<IncidentFact>> facts;
+    private final long sinceMicros;
     private OptionalLong untilMicros = OptionalLong.empty();
     private boolean isCertain;
-    private Predicate<Finding> proof = any -> true;
 
     /**
      * @param impliedState the incident's state is at least as bad as this
-     * @param facts creates the facts for the incident, given the symptom's start and end
+     * @param facts creates the facts for the incident, given the symptom's end
      */
-    Symptom(long sinceMicros, HealthState impliedState, BiFunction<Long, OptionalLong, Stream<IncidentFact>> facts) {
+    Symptom(long sinceMicros, HealthState impliedState, Function<OptionalLong, Stream<IncidentFact>> facts) {
         this.sinceMicros = sinceMicros;
         this.impliedState = impliedState;
         this.facts = facts;
@@ -34,7 +30,7 @@ final class Symptom {
 
     /** Creates a symptom that is reported as a single fact. */
     static Symptom of(long sinceMicros, HealthState impliedState, Function<OptionalLong, IncidentFact> fact) {
-        return new Symptom(sinceMicros, impliedState, (_, until) -> Stream.of(fact.apply(until)));
+        return new Symptom(sinceMicros, impliedState, until -> Stream.of(fact.apply(until)));
     }
 
     /** Creates a certain symptom that is over at once, such as a takeover. */
@@ -77,24 +73,7 @@ final class Symptom {
     }
 
     Stream<IncidentFact> facts() {
-        return facts.apply(sinceMicros, untilMicros);
-    }
-
-    /** Names the findings of an outage that make this symptom certain at once, if its incident is reported already. By default, all do. */
-    Symptom provenBy(Predicate<Finding> isProof) {
-        proof = isProof;
-        return this;
-    }
-
-    boolean isProvenBy(List<Finding> findings) {
-        return findings.stream()
-                .filter(finding -> finding.state() == HealthState.OUTAGE)
-                .anyMatch(proof);
-    }
-
-    /** Whether it ended at most {@link #CERTAIN_MICROS} before this moment. */
-    boolean hasJustEnded(long micros) {
-        return untilMicros.stream().anyMatch(end -> micros - end <= CERTAIN_MICROS);
+        return facts.apply(untilMicros);
     }
 
     Symptom confirm() {
@@ -105,11 +84,6 @@ final class Symptom {
     /** Records that the symptom is still present. It becomes certain once it has lasted long enough. */
     void seen(long nowMicros) {
         isCertain |= nowMicros - sinceMicros >= CERTAIN_MICROS;
-    }
-
-    /** Moves the start of a symptom that is not certain yet, because there is proof that it had not begun before this moment. */
-    void postpone(long micros) {
-        sinceMicros = isCertain ? sinceMicros : Math.max(sinceMicros, micros);
     }
 
     void end(long micros) {

@@ -100,6 +100,16 @@ public record MasterReport(
         return !List.of("", "wait_start", "select_slave").contains(failoverState);
     }
 
+    /** The server to which this Sentinel sends clients. The leader of a failover names the promoted replica before it lists it as the master ({@code sentinel.c}, sentinelGetCurrentMasterAddress). */
+    public InstanceReport announced() {
+        return replicas.stream()
+                .map(ReplicaReport::instance)
+                .filter(replica ->
+                        failoverState.equals("reconf_slaves") && replica.flags().contains("promoted"))
+                .findFirst()
+                .orElse(instance);
+    }
+
     /** Whether both name the same address, or the same process. */
     public boolean namesSameServer(MasterReport other) {
         return instance.address().hostAndPort().equals(other.instance.address().hostAndPort())

@@ -21,29 +21,11 @@ public final class SplitBrain {
     private static final long POLL_MICROS = 3_000_000;
 
     private static final long HANDOVER_MICROS = 1_000_000;
-    /** The probe for a pause has answered within this time after a promotion. */
-    private static final long PROBE_MICROS = 2_000_000;
 
     /** A chosen margin. The answers of one poll come at different moments, so it can show two masters that never existed together. */
     private static final long ROUND_MICROS = 100_000;
 
     private SplitBrain() {}
-
-    /** Whether one of these masters was seen to take the place of another of them, both answer in the snapshot, and no Sentinel watches them. */
-    public static boolean isAmong(List<NodeId> masters, DeploymentSnapshot shown, Timeline timeline) {
-        return unwatchedPromotions(shown, timeline)
-                .anyMatch(promoted -> masters.containsAll(List.of(promoted.node(), promoted.formerMaster())));
-    }
-
-    /** Whether one of these masters was the replica of another a moment ago, under Sentinels. A planned failover has then paused the old one, which only a probe shows. */
-    public static boolean mayBeHandover(List<NodeId> masters, DeploymentSnapshot shown, Timeline timeline) {
-        ClusterTopology before =
-                timeline.snapshotAt(shown.timeMicros() - PROBE_MICROS).topology();
-        return !shown.sentinels().isEmpty()
-                && masters.stream()
-                        .flatMap(master -> before.node(master).flatMap(ClusterNode::masterId).stream())
-                        .anyMatch(masters::contains);
-    }
 
     /** The latest promotion after which both masters still take writes, and no cluster or Sentinel will end that. */
     public static Optional<TraceEvent.Promoted> unwatched(DeploymentSnapshot shown, Timeline timeline) {

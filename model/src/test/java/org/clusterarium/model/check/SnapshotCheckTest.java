@@ -24,6 +24,7 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -99,7 +100,7 @@ class SnapshotCheckTest {
 
         DeploymentSnapshot split = askedLater(Sample.R2, Sample.failedOver());
         assertThat(RivalOwners.of(split).disputed()).isEqualTo(SLOTS2);
-        assertThat(check(split)).anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
+        assertThat(checkLasting(split)).anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
     }
 
     @Test
@@ -109,7 +110,7 @@ class SnapshotCheckTest {
         assertThat(check(planned)).noneMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
 
         DeploymentSnapshot split = askedLater(Sample.R2, withElected(Sample.failedOver()));
-        assertThat(check(split)).anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
+        assertThat(checkLasting(split)).anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
     }
 
     /** Gives R2 the higher epoch of an election. */
@@ -302,7 +303,16 @@ class SnapshotCheckTest {
     }
 
     private static List<Finding> check(DeploymentSnapshot now) {
-        return SnapshotCheck.check(now, ClusterObservation.of(now));
+        return worded(new Testimony().judge(now));
+    }
+
+    /** The findings once every server has given the same answer several times. */
+    private static List<Finding> checkLasting(DeploymentSnapshot now) {
+        return worded(Testimony.judgeAlone(now));
+    }
+
+    private static List<Finding> worded(DeploymentSnapshot judged) {
+        return new OutageCheck(judged, SnapshotCheck.check(judged, ClusterObservation.of(judged))).findings();
     }
 
     private static HealthState state(List<Finding> findings) {

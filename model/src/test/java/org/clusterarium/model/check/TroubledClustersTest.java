@@ -10,13 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.WriteObstacle;
-import org.clusterarium.model.health.HealthEvidence;
-import org.clusterarium.model.health.HealthRules;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
@@ -42,7 +39,6 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
@@ -250,30 +246,6 @@ class TroubledClustersTest {
         ClusterObservation anew = copying(6, 500);
         assertThat(Progress.judge(HealthCheck.check(anew), first, anew))
                 .contains(new ReplicationFinding.CopyRepeats(id(3), id(0), 6, 0, 0));
-    }
-
-    @Test
-    void twoMastersThatClaimASlotInOnlyOneSurveyAreHandingItOver() {
-        List<NodeView> views = new ArrayList<>(views(HEALTHY, Set.of()));
-        SlotSet moved = SlotSet.of(new SlotRange(7, 9));
-        views.set(
-                1,
-                new NodeView(
-                        id(1),
-                        Clusters.change(
-                                HEALTHY,
-                                id(1),
-                                node -> node.withSlots(node.slots().plus(moved)))));
-        Supplier<HealthEvidence> twice = () -> evidence(views);
-
-        assertThat(HealthRules.findings(twice.get().after(evidence(views(HEALTHY, Set.of())))))
-                .doesNotHaveAnyElementsOfTypes(SlotFinding.SlotsClaimedTwice.class);
-        assertThat(HealthRules.findings(twice.get().after(twice.get())))
-                .contains(new SlotFinding.SlotsClaimedTwice(List.of(id(0), id(1)), moved));
-    }
-
-    private static HealthEvidence evidence(List<NodeView> views) {
-        return new HealthEvidence(Optional.of(observation(views, Map.of(), Map.of())), SentinelReports.EMPTY);
     }
 
     @Test

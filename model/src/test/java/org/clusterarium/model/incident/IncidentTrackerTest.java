@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.Sample;
+import org.clusterarium.model.availability.Span;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
@@ -33,6 +34,8 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.observe.Question;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -55,7 +58,10 @@ class IncidentTrackerTest {
     private static final long HALF = SECOND / 2;
     private static final Finding RISK = new PlacementFinding.ReplicasOnHostOfMaster(M1, "db1");
 
+    private static final SlotSet SLOT_5 = SlotSet.of(new SlotRange(5, 5));
+
     private final IncidentTracker tracker = new IncidentTracker();
+    private final Testimony testimony = new Testimony();
     private final Map<NodeId, Long> answered = new HashMap<>();
     private ClusterTopology topology = Sample.healthy();
     private final Map<NodeId, Long> keys = new HashMap<>();
@@ -65,6 +71,8 @@ class IncidentTrackerTest {
     private Set<NodeId> refusingLogin = Set.of();
     private List<Finding> findings = List.of();
     private SentinelReports sentinels = SentinelReports.EMPTY;
+    private Map<NodeId, Set<WriteObstacle>> refusals = Map.of();
+    private Map<NodeId, Question> questions = Map.of();
     private long offset;
     private final Map<NodeId, Long> offsets = new HashMap<>();
     private final Map<NodeId, String> runIds = new HashMap<>();
@@ -80,10 +88,57 @@ class IncidentTrackerTest {
             topology.nodes().forEach(node -> nodes.put(node.id(), status(node.id())));
             ClusterHealth health = new ClusterHealth(isClusterOk, topology.coveredSlots(), 1);
             tracker.note(
-                    new DeploymentSnapshot(now, topology, List.of(), nodes, health, ProbeReport.NONE).with(sentinels),
+                    testimony
+                            .judge(
+                                    new DeploymentSnapshot(now, topology, List.of(), nodes, health, ProbeReport.NONE)
+                                            .with(fresh(sentinels)),
+                                    questions)
+                            .with(sentinels),
                     Health.of(findings, Health.Circumstances.DEFAULT));
         }
         return change;
+    }
+
+    private SentinelReports fresh(SentinelReports reports) {
+        return new SentinelReports(reports.all().stream()
+                .map(one -> one.answers() && one.asOfMicros() == 1
+                        ? new SentinelReports.SentinelReport(
+                                one.address(),
+                                one.id(),
+                                one.runId(),
+                                true,
+                                now,
+                                one.inTilt(),
+                                one.version(),
+                                one.masters())
+                        : one)
+                .toList());
+    }
+
+    private Set<WriteObstacle> obstacles(NodeId id) {
+        if (refusingLogin.contains(id)) {
+            return Set.of(WriteObstacle.LOGIN);
+        }
+        boolean isDown = !isClusterOk && !topology.slotsOf(id).isEmpty();
+        return dead.contains(id)
+                ? Set.of()
+                : isDown ? Set.of(WriteObstacle.CLUSTER_DOWN) : refusals.getOrDefault(id, Set.of());
+    }
+
+    private void takeSlots(NodeId master) {
+        topology = topology.with(topology.nodes().stream()
+                .map(node ->
+                        node.id().equals(master) ? node.withSlots(node.slots().minus(SLOT_5)) : node)
+                .toList());
+    }
+
+    /** Lets a replica claim the slots of its master beside it. */
+    private void promote(NodeId replica) {
+        topology = topology.with(topology.nodes().stream()
+                .map(node -> node.id().equals(replica)
+                        ? node.asMaster(topology.slotsOf(node.masterId().orElseThrow()))
+                        : node)
+                .toList());
     }
 
     private void sleep(int seconds) {
@@ -110,7 +165,7 @@ class IncidentTrackerTest {
                 lives && !unlinked.contains(id),
                 "",
                 false,
-                refusingLogin.contains(id) ? Set.of(WriteObstacle.LOGIN) : Set.of(),
+                obstacles(id),
                 runIds.getOrDefault(id, ""));
     }
 
@@ -167,12 +222,14 @@ class IncidentTrackerTest {
     void aFailoverIsReportedFromTheFailureToTheLastReplica() {
         poll(3);
         dead = Set.of(M2, R1);
+        unlinked = Set.of(R2);
         long failed = poll(6);
         flag(M2);
         isClusterOk = false;
         long down = poll(1);
         topology = Sample.failedOver();
         isClusterOk = true;
+        unlinked = Set.of();
         long promoted = poll(600);
         assertThat(only().endMicros()).isEmpty();
         assertThat(only().refusalMicros()).hasValue(7 * SECOND);
@@ -200,6 +257,7 @@ class IncidentTrackerTest {
     void theSlotsOfAReplacedMasterAreServedWhileAnotherNodeStaysDown() {
         poll(3);
         dead = Set.of(M2);
+        unlinked = Set.of(R2);
         long failed = poll(6);
         flag(M2);
         isClusterOk = false;
@@ -317,13 +375,14 @@ class IncidentTrackerTest {
     }
 
     @Test
-    void anIncidentThatBecomesAnOutageNamesItsCauseAtOnce() {
+    void anIncidentThatBecomesAnOutageNamesItsCause() {
         poll(3);
         dead = Set.of(R1);
         poll(4);
-        Finding holes = new SlotFinding.SlotsWithoutOwner(SlotSet.of(new SlotRange(5, 5)));
-        findings = List.of(holes);
-        long began = poll(1);
+        Finding holes = new SlotFinding.SlotsWithoutOwner(SLOT_5);
+        takeSlots(M1);
+        poll(1);
+        long began = poll(3);
 
         assertThat(only().outage()).contains(new IncidentFact.NewFinding(began, holes, OptionalLong.empty()));
     }
@@ -374,10 +433,10 @@ class IncidentTrackerTest {
         flag(M2);
         long lost = poll(1);
 
-        assertThat(only().facts())
-                .containsExactly(
-                        new IncidentFact.CutOff(lost, M2),
-                        new IncidentFact.WritesRefused(lost, 5_462, OptionalLong.empty()));
+        assertThat(only().facts()).containsExactly(new IncidentFact.CutOff(lost, M2));
+        refusals = Map.of(M2, Set.of(WriteObstacle.CLUSTER_DOWN));
+        long refused = poll(1);
+        assertThat(only().outage()).contains(new IncidentFact.ClusterDown(refused, OptionalLong.empty()));
     }
 
     @Test
@@ -440,9 +499,9 @@ class IncidentTrackerTest {
 
     @Test
     void twoMastersAreAnOutageInWhichNoWriteIsRefused() {
-        findings = List.of(new ReplicationFinding.SplitMasters(List.of(M1, R1)));
+        promote(R2);
         poll(4);
-        findings = List.of();
+        topology = Sample.returned();
         poll(10);
 
         assertThat(only().worst()).isEqualTo(HealthState.OUTAGE);
@@ -453,8 +512,10 @@ class IncidentTrackerTest {
     void anOutageEndsWhenItsFindingBecomesARisk() {
         poll(30);
         findings = List.of(new ServiceFinding.DiskRefused(M1, true));
+        refusals = Map.of(M1, Set.of(WriteObstacle.MISCONF));
         long began = poll(4);
         findings = List.of(new ServiceFinding.DiskRefused(M1, false));
+        refusals = Map.of();
         long ended = poll(20);
 
         assertThat(only().refusalMicros()).hasValue(ended - began);
@@ -558,8 +619,10 @@ class IncidentTrackerTest {
 
     @Test
     void aLastingRiskThatAnOutageHidAtTheStartDoesNotKeepItsIncidentOpen() {
-        findings = List.of(new ServiceFinding.NoMaster(List.of(R1)));
+        refusals = Map.of(M1, Set.of(WriteObstacle.MISCONF));
+        findings = List.of(new ServiceFinding.DiskRefused(M1, true));
         poll(60);
+        refusals = Map.of();
         findings = List.of(RISK);
         poll(30);
 
@@ -569,9 +632,11 @@ class IncidentTrackerTest {
     @Test
     void anOutageThatEndsDuringAShortSleepGetsNoLength() {
         poll(30);
-        findings = List.of(new ServiceFinding.NoMaster(List.of(R1)));
+        refusals = Map.of(M1, Set.of(WriteObstacle.MISCONF));
+        findings = List.of(new ServiceFinding.DiskRefused(M1, true));
         poll(5);
         sleep(20);
+        refusals = Map.of();
         findings = List.of();
         poll(20);
 
@@ -580,15 +645,15 @@ class IncidentTrackerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4, AT_RISK", "12, OUTAGE"})
-    void twoMastersMakeAnOpenRiskAnOutageOnlyIfTheyOutlastAPlannedFailover(int seconds, HealthState worst) {
+    @CsvSource({"1, AT_RISK", "3, OUTAGE"})
+    void twoMastersMakeAnOpenRiskAnOutageOnlyIfTheirAnswersEncloseEachOther(int polls, HealthState worst) {
         poll(30);
         dead = Set.of(R1);
         findings = List.of(RISK);
         poll(10);
-        findings = List.of(RISK, new SlotFinding.SlotsClaimedTwice(List.of(M2, R2), Sample.SLOTS2));
-        poll(seconds);
-        findings = List.of(RISK);
+        promote(R2);
+        poll(polls);
+        topology = Sample.returned();
         poll(10);
 
         assertThat(only().worst()).isEqualTo(worst);
@@ -711,6 +776,8 @@ class IncidentTrackerTest {
         sentinels = new Sentinels(3).reports();
         poll(3);
         dead = Set.of(master.id());
+        unlinked = Set.of(replica.id());
+        sentinels = new Sentinels(3).master("master,s_down").reports();
         poll(3);
         topology = topology.with(List.of(master, server(2, Optional.empty())));
         sentinels = new Sentinels(3)
@@ -783,7 +850,7 @@ class IncidentTrackerTest {
         dead = Set.of(R2);
         poll(2);
         dead = Set.of(R2, M2);
-        findings = List.of(new ServiceFinding.NoMaster(List.of(M2)));
+        flag(M2);
         poll(1);
 
         assertThat(only().worst()).isEqualTo(HealthState.OUTAGE);
@@ -795,8 +862,10 @@ class IncidentTrackerTest {
         poll(30);
         findings = List.of(new ServiceFinding.DiskRefused(M1, false));
         poll(3);
+        refusals = Map.of(M1, Set.of(WriteObstacle.MISCONF));
         findings = List.of(new ServiceFinding.DiskRefused(M1, true));
         poll(20);
+        refusals = Map.of();
         findings = List.of(new ServiceFinding.DiskRefused(M1, false));
         poll(10);
 
@@ -851,9 +920,9 @@ class IncidentTrackerTest {
     void shortSightingsOfTwoOwnersDoNotAddUpToAnOutage() {
         poll(30);
         for (int failover = 0; failover < 6; failover++) {
-            findings = List.of(new SlotFinding.SlotsClaimedTwice(List.of(M2, R2), Sample.SLOTS2));
-            poll(3);
-            findings = List.of();
+            promote(R2);
+            poll(1);
+            topology = Sample.healthy();
             poll(2);
         }
 
@@ -878,7 +947,7 @@ class IncidentTrackerTest {
     @Test
     void eachMasterThatRefusesWritesIsNamed() {
         poll(30);
-        findings = List.of(new ServiceFinding.TooFewReplicas(M1), new ServiceFinding.TooFewReplicas(M2));
+        refusals = Map.of(M1, Set.of(WriteObstacle.REPLICAS), M2, Set.of(WriteObstacle.REPLICAS));
         poll(5);
 
         assertThat(only().facts()).hasSize(2);
@@ -886,8 +955,10 @@ class IncidentTrackerTest {
 
     @Test
     void aLastingRiskStaysOutOfAnIncidentThatBeganBeforeTheFirstPollAndEndedSlowly() {
-        findings = List.of(new ServiceFinding.NoMaster(List.of(R1)));
+        refusals = Map.of(M1, Set.of(WriteObstacle.MISCONF));
+        findings = List.of(new ServiceFinding.DiskRefused(M1, true));
         poll(10);
+        refusals = Map.of();
         findings = List.of(new MembershipFinding.NotAsked(M1));
         poll(40);
         findings = List.of(RISK);
@@ -976,19 +1047,21 @@ class IncidentTrackerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, false", "6, true"})
+    @CsvSource({"1, false", "6, true"})
     void aSplitBrainInAnOpenIncidentIsRecordedWhenItEnds(int seconds, boolean isRecorded) {
         poll(30);
         dead = Set.of(R3);
         poll(20);
-        Finding split = new ReplicationFinding.SplitMasters(List.of(M1, R1));
-        findings = List.of(split);
-        long began = poll(seconds);
-        assertThat(only().hasOngoingOutage()).isFalse();
-        findings = List.of();
+        Finding split = new SlotFinding.SlotsClaimedTwice(List.of(M2, R2), Sample.SLOTS2);
+        promote(R2);
+        poll(seconds);
+        topology = Sample.returned();
         long ended = poll(10);
 
-        assertThat(only().facts().contains(new IncidentFact.NewFinding(began, split, OptionalLong.of(ended))))
+        assertThat(only().facts().stream()
+                        .anyMatch(fact -> fact instanceof IncidentFact.NewFinding found
+                                && found.finding().equals(split)
+                                && found.untilMicros().equals(OptionalLong.of(ended))))
                 .isEqualTo(isRecorded);
     }
 
@@ -1015,7 +1088,9 @@ class IncidentTrackerTest {
         unlinked = Set.of(R2);
         long failed = poll(3);
         dead = Set.of();
+        questions = Map.of(M2, Question.at(new Span(failed, now + SECOND)));
         poll(1);
+        questions = Map.of();
         dead = Set.of(M2);
         poll(3);
         topology = Sample.failedOver();
@@ -1027,21 +1102,22 @@ class IncidentTrackerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1", "4, 2"})
-    void clusterDownRightAfterATakeoverMustLastToCountAsAnotherOutage(int seconds, int outages) {
+    @CsvSource({"1", "4"})
+    void clusterDownAfterATakeoverIsAnotherOutage(int seconds) {
         poll(30);
         dead = Set.of(M2);
+        unlinked = Set.of(R2);
         poll(5);
         topology = Sample.failedOver();
         poll(1);
         isClusterOk = false;
-        findings = List.of(new SlotFinding.ClusterDown(List.of(M1)));
+
         poll(seconds);
         isClusterOk = true;
-        findings = List.of();
+
         poll(3);
 
-        assertThat(only().outages()).hasSize(outages);
+        assertThat(only().outages()).hasSize(2);
     }
 
     @Test
@@ -1137,9 +1213,9 @@ class IncidentTrackerTest {
         poll(30);
         dead = Set.of(R3);
         poll(5);
-        findings = List.of(new ServiceFinding.ClientsPaused(M1));
+        refusals = Map.of(M1, Set.of(WriteObstacle.PAUSED));
         poll(1);
-        findings = List.of();
+        refusals = Map.of();
         poll(3);
 
         assertThat(only().worst()).isEqualTo(HealthState.AT_RISK);
@@ -1182,6 +1258,7 @@ class IncidentTrackerTest {
     void aForcedFailoverRightAfterACrashIsATakeoverOnceTheClusterFlagsTheMaster() {
         poll(30);
         dead = Set.of(M2);
+        unlinked = Set.of(R2);
         long failed = poll(1);
         topology = Sample.returned();
         long promoted = poll(3);
@@ -1195,21 +1272,19 @@ class IncidentTrackerTest {
     @Test
     void twoMastersAreNoSplitBrainUntilBothHaveBeenAskedAgain() {
         poll(30);
-        findings = List.of(new ReplicationFinding.SplitMasters(List.of(M1, R1)));
-        for (int answer = 0; answer < 2; answer++) {
-            hanging = Set.of(M1);
-            poll(answer == 0 ? 2 : 1);
-            hanging = Set.of();
-            findings = answer == 0 ? findings : List.of();
-            poll(1);
-        }
+        promote(R2);
+        hanging = Set.of(M2);
+        poll(2);
+        hanging = Set.of();
+        topology = Sample.returned();
+        poll(3);
 
         assertThat(incidents()).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 0", "12, 1"})
-    void twoMastersWithoutAReplicaMustOutlastAPlannedFailover(int seconds, int incidents) {
+    @CsvSource({"1, 0", "3, 1"})
+    void twoMastersWithoutAReplicaAreAnIncidentOnceBothHaveAnsweredAgain(int seconds, int incidents) {
         ClusterNode master = server(1, Optional.empty());
         topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
         poll(30);
@@ -1240,6 +1315,7 @@ class IncidentTrackerTest {
         findings = List.of(new ServiceFinding.DiskRefused(M1, false));
         poll(5);
         findings = List.of(new ServiceFinding.DiskRefused(M1, true));
+        refusals = Map.of(M1, Set.of(WriteObstacle.MISCONF));
         long began = poll(5);
 
         assertThat(only().isRefusing()).isTrue();
@@ -1252,6 +1328,7 @@ class IncidentTrackerTest {
         topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
         poll(30);
         dead = Set.of(master.id());
+        unlinked = Set.of(server(2, Optional.empty()).id());
         poll(4);
         topology = topology.with(List.of(master, server(2, Optional.empty())));
         poll(2);
@@ -1275,6 +1352,7 @@ class IncidentTrackerTest {
         sentinels = new Sentinels(3).reports();
         poll(30);
         dead = Set.of(master.id());
+        sentinels = new Sentinels(3).master(flags).reports();
         poll(3);
         topology = topology.with(List.of(master, successor));
         sentinels = new Sentinels(3).master(flags).failingOver("reconf_slaves").reports();
@@ -1415,10 +1493,11 @@ class IncidentTrackerTest {
         dead = Set.of(master.id());
         poll(3);
         topology = topology.with(List.of(master, successor));
-        findings = List.of(new ReplicationFinding.SplitMasters(List.of(master.id(), successor.id())));
+
         poll(1);
-        findings = List.of();
+
         dead = Set.of();
+        sentinels = new Sentinels(3).switched(1, 2, 3).reports();
         topology = topology.with(List.of(server(1, Optional.of(successor.id())), successor));
         poll(10);
 
@@ -1449,25 +1528,28 @@ class IncidentTrackerTest {
     }
 
     @Test
-    void aLateAnswerFromBeforeATakeoverIsNoSecondOutage() {
+    void aLateAnswerMayTellOfTheTimeBeforeATakeover() {
         poll(30);
         dead = Set.of(M2);
-        poll(5);
+        unlinked = Set.of(R2);
+        long failed = poll(5);
         hanging = Set.of(M1);
         topology = Sample.failedOver();
         poll(2);
         hanging = Set.of();
-        isClusterOk = false;
-        findings = List.of(new SlotFinding.ClusterDown(List.of(M1)));
+        refusals = Map.of(M1, Set.of(WriteObstacle.CLUSTER_DOWN));
+        questions = Map.of(M1, Question.at(new Span(failed + 4 * SECOND, now + SECOND)));
         poll(1);
         hanging = Set.of(M1);
         poll(2);
         hanging = Set.of();
-        isClusterOk = true;
-        findings = List.of();
+        refusals = Map.of();
+        questions = Map.of();
         poll(3);
 
-        assertThat(only().outages()).hasSize(1);
+        assertThat(only().spanOf(only().outages().getLast().first().timeMicros())
+                        .earliestMicros())
+                .isLessThan(only().outages().getFirst().untilMicros());
     }
 
     @Test
@@ -1513,7 +1595,7 @@ class IncidentTrackerTest {
         topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
         poll(30);
         topology = topology.with(List.of(server(1, Optional.of(successor.id())), successor));
-        findings = List.of(new ServiceFinding.ClientsPaused(master.id()));
+        refusals = Map.of(successor.id(), Set.of(WriteObstacle.PAUSED));
         poll(seconds);
 
         assertThat(incidents()).hasSize(incidents);

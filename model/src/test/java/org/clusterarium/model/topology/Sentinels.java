@@ -168,7 +168,10 @@ public final class Sentinels {
                     instance(
                             server(host),
                             "run" + (hasAlias ? 2 : host),
-                            lockedOut.contains(sentinel) ? "s_down,slave" : replicaFlags),
+                            lockedOut.contains(sentinel)
+                                    ? "s_down,slave"
+                                    : replicaFlags
+                                            + (host == 2 && failoverState.equals("reconf_slaves") ? ",promoted" : "")),
                     Optional.of(server(followed == 0 ? first : followed)),
                     linkDownMillis,
                     priority,

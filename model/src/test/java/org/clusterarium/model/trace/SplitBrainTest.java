@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.Sample;
@@ -16,8 +15,6 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReports;
-import org.clusterarium.model.topology.Sentinels;
 import org.clusterarium.model.topology.Shape;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,22 +42,6 @@ class SplitBrainTest {
 
         assertThat(SplitBrain.between(Sample.M2, Sample.R2, PROMOTION, timeline).isPresent())
                 .isEqualTo(isSplit);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"3500000, true", "4500000, false"})
-    void underSentinelsTwoMastersMayBeAHandoverForTwoSeconds(long nowMicros, boolean mayBe) {
-        RecordedTimeline timeline = new RecordedTimeline();
-        timeline.append(pair(1, "slave " + Sample.R2.value()));
-        timeline.append(pair(2_000_000, "master -"));
-        DeploymentSnapshot unwatched = pair(nowMicros, "master -");
-        SentinelReports sentinels = new SentinelReports(
-                List.of(SentinelReports.SentinelReport.silent(Sentinels.sentinel(1), Optional.empty())));
-        List<NodeId> masters = List.of(Sample.M2, Sample.R2);
-
-        assertThat(SplitBrain.mayBeHandover(masters, unwatched.with(sentinels), timeline))
-                .isEqualTo(mayBe);
-        assertThat(SplitBrain.mayBeHandover(masters, unwatched, timeline)).isFalse();
     }
 
     /** @param role of the old master, as in CLUSTER NODES */

@@ -6,25 +6,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.core.Effect;
+import org.clusterarium.embeddednode.node.RedisNodeCore;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.observe.ChangeDetector;
 import org.clusterarium.model.observe.LabMembers;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
 import org.clusterarium.model.observe.OwnViews;
+import org.clusterarium.model.observe.Question;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.SentinelReader;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -60,6 +65,7 @@ final class VirtualWatch {
     private final LabMembers members = new LabMembers();
     private final Disturbances disturbances = new Disturbances();
     private OwnViews views = new OwnViews(Map.of());
+    private Testimony testimony = new Testimony();
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
     private volatile List<LabNode> nodes = List.of();
 
@@ -94,6 +100,8 @@ final class VirtualWatch {
     void restoreAt(long micros) {
         latest = timeline.snapshotAt(micros);
         views = new OwnViews(latest.views());
+        testimony = new Testimony();
+        testimony.judge(latest);
         nodes = describeServers();
         // a node that dies before the first poll of a fork must not vanish
         if (!latest.topology().has(Capability.BUS)) {
@@ -156,10 +164,11 @@ final class VirtualWatch {
                 run.removed().stream().map(SimulatedNode::address).toList();
         List<NodeObservation> answers =
                 NodeObservation.inGroups(replication.assemble(members.of(observations()), removed), sentinelReports);
-        DeploymentSnapshot next = SentinelViews.withSentinels(
+        DeploymentSnapshot polled = SentinelViews.withSentinels(
                 SnapshotAssembler.assemble(latest, answers, surroundings(), now, views),
                 sentinelReports,
                 latest.topology());
+        DeploymentSnapshot next = testimony.judge(withHiddenRefusals(polled), questions(answers));
         ChangeDetector.inLab(latest, next).forEach(timeline::append);
         int covered = next.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {
@@ -169,6 +178,35 @@ final class VirtualWatch {
         nodes = describeServers();
         latest = next;
         follower.poll();
+    }
+
+    private static Map<NodeId, Question> questions(List<NodeObservation> answers) {
+        Map<NodeId, Question> questions = new HashMap<>();
+        long took = SimulationClock.POLL_DURATION_MICROS;
+        answers.forEach(answer -> answer.id()
+                .ifPresent(id -> questions.put(
+                        id, Question.of(answer, answer.timeMicros() - took, answer.viewMicros() - took))));
+        return questions;
+    }
+
+    /** Adds the refusals that only a probe shows on a real server. */
+    private DeploymentSnapshot withHiddenRefusals(DeploymentSnapshot poll) {
+        DeploymentSnapshot marked = poll;
+        for (SimulatedNode node : simulation.nodes()) {
+            Set<WriteObstacle> hidden = node.core()
+                    .flatMap(core -> core instanceof RedisNodeCore server && node.canRun()
+                            ? Optional.of(server.inspection())
+                            : Optional.empty())
+                    .map(server -> HiddenRefusals.of(
+                            server, simulation.nowMicros() + node.host().clockAheadMicros()))
+                    .orElse(Set.of());
+            for (WriteObstacle obstacle : hidden) {
+                Optional<NodeId> id = run.setup().identify(node);
+                marked = marked.withObstacle(
+                        obstacle, status -> status.reachable() && id.equals(Optional.of(status.id())));
+            }
+        }
+        return marked;
     }
 
     private List<LabNode> describeServers() {

@@ -17,6 +17,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.OutageCheck;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
@@ -29,6 +30,7 @@ import org.clusterarium.model.health.Latencies.Slowness;
 import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.PastFindings;
 import org.clusterarium.model.health.SurveyResult;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
@@ -268,7 +270,9 @@ public final class HealthViewModel {
                 .get()
                 .diagnosis()
                 .map(known -> HealthJudge.verdict(
-                        known.plus(SnapshotCheck.check(now, Optional.empty())),
+                        known.plus(
+                                new OutageCheck(Testimony.judgeAlone(now), SnapshotCheck.check(now, Optional.empty()))
+                                        .findings()),
                         now,
                         underWay(),
                         verdict.get().orElseThrow().suppression()))
@@ -281,8 +285,7 @@ public final class HealthViewModel {
     }
 
     private static boolean hasNewFailure(DeploymentSnapshot before, DeploymentSnapshot now) {
-        return now.health().coveredSlots().size()
-                        < before.health().coveredSlots().size()
+        return !now.stretches().equals(before.stretches())
                 || now.nodes().keySet().stream().anyMatch(node -> before.answers(node) && !now.answers(node));
     }
 
@@ -377,6 +380,7 @@ public final class HealthViewModel {
         boolean isSame = before == now
                 || SurveyResult.isAlike(before, now)
                         && before.sentinels().isAlike(now.sentinels())
+                        && before.stretches().equals(now.stretches())
                         && !hasEvents(before, now);
         return sinceJudgedMicros >= (isSame ? Math.max(METRICS_INTERVAL_MICROS, minIntervalMicros) : minIntervalMicros);
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.availability.Span;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.health.Notification;
@@ -78,6 +79,7 @@ public final class IncidentWords {
                 .findFirst();
         List<IncidentFact> first = incident.facts().stream()
                 .filter(fact -> !(fact instanceof IncidentFact.KeysLost || fact instanceof IncidentFact.LossAnswer))
+                .filter(fact -> !(fact instanceof IncidentFact.OfHost || fact instanceof IncidentFact.Imprecise))
                 // a return just before the outage belongs to an earlier failure
                 .filter(fact -> !(fact instanceof IncidentFact.Returned && isJustBeforeOutage(fact, incident)))
                 // skip the facts from before the outage, and keep only the user's last change before it
@@ -95,15 +97,11 @@ public final class IncidentWords {
                                                 && !(fact instanceof IncidentFact.Returned))
                                 .count())
                 .toList();
-        Stream<IncidentFact> always = incident.facts().stream()
-                .filter(fact -> fact instanceof IncidentFact.KeysLost
-                        || fact instanceof IncidentFact.NoAnswer
-                        || isUnseenTakeover(fact, incident)
-                        || isLongClusterDown(fact, incident)
-                        || hindersFailover(fact, incident) && from < incident.headlineMicros()
-                        || incident.ongoingOutageFinding()
-                                .filter(any -> refusals == 0)
-                                .equals(Optional.of(fact)));
+        Stream<IncidentFact> always =
+                incident.facts().stream().filter(fact -> isAlwaysTold(fact, incident, from, refusals));
+        Stream<IncidentFact> causes = incident.facts().stream()
+                .filter(IncidentFact.OfHost.class::isInstance)
+                .limit(MAX_LISTED);
         Stream<IncidentFact> further =
                 incident.facts().stream().filter(incident::isHangOrSplitBrain).limit(MAX_LISTED);
         Stream<IncidentFact> takeover = incident.facts().stream()
@@ -114,7 +112,9 @@ public final class IncidentWords {
                 .distinct()
                 .filter(fact -> !first.contains(fact));
         return Stream.of(
-                        Stream.concat(first.stream(), rest).map(fact -> sentence(incident, fact)),
+                        Stream.of(causes, first.stream(), rest)
+                                .flatMap(Function.identity())
+                                .map(fact -> sentence(incident, fact)),
                         outages(incident).stream(),
                         lossAnswers(incident))
                 .flatMap(Function.identity())
@@ -125,6 +125,15 @@ public final class IncidentWords {
         return incident.facts().stream()
                 .filter(IncidentFact.LossAnswer.class::isInstance)
                 .map(fact -> sentence(incident, fact));
+    }
+
+    private static boolean isAlwaysTold(IncidentFact fact, Incident incident, long fromMicros, long refusals) {
+        return fact instanceof IncidentFact.KeysLost
+                || fact instanceof IncidentFact.NoAnswer
+                || isUnseenTakeover(fact, incident)
+                || isLongClusterDown(fact, incident)
+                || hindersFailover(fact, incident) && fromMicros < incident.headlineMicros()
+                || refusals == 0 && incident.ongoingOutageFinding().equals(Optional.of(fact));
     }
 
     /** Whether a fact is a takeover in a gap of the polls, or that gap. */
@@ -213,7 +222,17 @@ public final class IncidentWords {
                         && Incident.isFoundLate(found.finding()));
         return isFoundLate || incident.endsGapAt(startMicros)
                 ? texts.get("atLeast", duration(micros))
-                : duration(micros);
+                : range(incident.spanOf(startMicros), incident.spanOf(startMicros + micros));
+    }
+
+    private String range(Span start, Span end) {
+        long longestMicros = Math.max(0, end.latestMicros() - start.earliestMicros());
+        return start.micros() == 0 && end.micros() == 0
+                ? duration(longestMicros)
+                : texts.get(
+                        "range",
+                        duration(Math.max(0, end.earliestMicros() - start.latestMicros())),
+                        duration(longestMicros));
     }
 
     /** Whether a fact tells that Sentinels were missing when the outage began. That can be why it lasted so long. */
@@ -376,6 +395,11 @@ public final class IncidentWords {
                 texts.get(incident.provesFailure(f) ? "masterFailed" : "masterSilent", name.apply(f.master()));
             case IncidentFact.ReplicaFailed f -> texts.get("replicaFailed", name.apply(f.replica()));
             case IncidentFact.CutOff f -> texts.get("cutOff", name.apply(f.node()));
+            case IncidentFact.HostDown f -> texts.get("hostDown" + tense(incident, f.servers()), f.host());
+            case IncidentFact.HostCutOff f ->
+                texts.get((f.isInCluster() ? "cutOffCluster" : "cutOffHosts") + tense(incident, f.servers()), f.host());
+            case IncidentFact.Imprecise f ->
+                texts.get("imprecise", timeNear(f, f.earliestMicros()), timeNear(f, f.latestMicros()));
             case IncidentFact.TookOver f -> texts.get("tookOver", name.apply(f.replica()));
             case IncidentFact.KeysLost f -> texts.get("keysLost", name.apply(f.master()), f.keys(), f.formerKeys());
             case IncidentFact.LossAnswer f -> lossAnswer(f, name);
@@ -431,6 +455,12 @@ public final class IncidentWords {
         return at(micros).toLocalDate().equals(at(fact.timeMicros()).toLocalDate())
                 ? time(micros)
                 : dateAndTime(micros);
+    }
+
+    private static String tense(Incident incident, List<NodeId> servers) {
+        return incident.endMicros().isEmpty() && servers.stream().anyMatch(incident.absentServers()::contains)
+                ? ".now"
+                : ".over";
     }
 
     /** The sentence for a lasting fact, with its duration and end if it is over. The end is unknown if the incident was not watched to its end. */

@@ -2,12 +2,16 @@ package org.clusterarium.views.doctor;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.check.UserLogins;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -20,6 +24,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 
@@ -31,6 +37,40 @@ final class Damage {
 
     static ClusterSurvey hole() {
         return SampleOperations.survey(start(), holed());
+    }
+
+    /** The polls that go with {@link #hole}. */
+    static Timeline polledHole() {
+        DeploymentSnapshot whole = start();
+        RecordedTimeline timeline = new RecordedTimeline();
+        timeline.append(new DeploymentSnapshot(
+                whole.timeMicros(), holed(), whole.hosts(), whole.nodes(), whole.health(), whole.probe()));
+        return timeline;
+    }
+
+    /** An outage that only a survey shows: a master has keys that it shows in none of its slots. */
+    static ClusterSurvey hiddenKeys() {
+        ClusterSurvey whole = SampleOperations.survey(start());
+        ClusterObservation seen = whole.observation();
+        Map<NodeId, ServerState> facts = new TreeMap<>(seen.facts());
+        facts.computeIfPresent(
+                SampleDeployment.HOST01_6381,
+                (_, state) -> state.with(new ServerState.Probes(
+                        0,
+                        false,
+                        Set.of(),
+                        0,
+                        7,
+                        Optional.empty(),
+                        ServerState.ConfigAccess.NOT_FORBIDDEN,
+                        UserLogins.UNKNOWN,
+                        ReplicaLogin.UNKNOWN)));
+        return new ClusterSurvey(
+                whole.timeMicros(),
+                new ClusterObservation(seen.views(), seen.hosts(), facts, seen.currentEpochs(), seen.configuration()),
+                whole.picture(),
+                whole.holdings(),
+                List.of());
     }
 
     /** Nothing but a replica that could not be asked. */

@@ -177,6 +177,7 @@ class DoctorViewModelTest {
             assertThat(survey).isSameAs(damaged);
         });
         port.showing(damaged);
+        sample.setTimeline(Damage.polledHole());
         watch(sample);
 
         assertThat(report().cards().getFirst().severity()).isEqualTo(Severity.ERROR);

@@ -107,7 +107,7 @@ class HealthViewModelTest {
     @Test
     void itRemembersWhenTheTroubleThatItShowedHasEnded() {
         watch(SampleDeployment.START);
-        port.showing(Damage.hole());
+        port.showing(Damage.manyOpenSlots());
         health.pulse(Monitor.CALM_PAUSE_MICROS);
         health.pulse(FRAME);
         assertThat(state()).isNotEqualTo(HealthState.HEALTHY);
@@ -162,7 +162,7 @@ class HealthViewModelTest {
         health.pulse(Monitor.CALM_PAUSE_MICROS);
         assertThat(port.asked()).hasSize(2);
 
-        port.showing(Damage.hole());
+        port.showing(Damage.hiddenKeys());
         health.pulse(Monitor.CALM_PAUSE_MICROS);
         assertThat(state()).isEqualTo(HealthState.OUTAGE);
         port.showing(SampleOperations.survey(moment.snapshot().get()));

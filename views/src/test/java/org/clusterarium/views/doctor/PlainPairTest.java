@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.clusterarium.model.availability.Service;
+import org.clusterarium.model.availability.Span;
+import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
@@ -26,6 +29,8 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.observe.ChangeDetector;
+import org.clusterarium.model.observe.Question;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -38,7 +43,6 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.RecordedTimeline;
-import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.chaos.StoryFormatter;
 import org.clusterarium.views.chaos.StorySentence;
@@ -162,15 +166,27 @@ class PlainPairTest {
         DeploymentSnapshot back = at(3, MASTER, PROMOTED);
         DeploymentSnapshot replaced =
                 new DeploymentSnapshot(2, back.topology(), List.of(), answers, away.health(), away.probe());
-        List<NodeId> both = List.of(MASTER.id(), PROMOTED.id());
-        assertThat(SplitBrain.isAmong(both, back, timeline)).as("strangers").isFalse();
+        Testimony testimony = new Testimony();
+        assertThat(Testimony.judgeAlone(back).stretches())
+                .as("strangers")
+                .extracting(Stretch::service)
+                .containsOnly(Service.SERVED);
 
         assertThat(story(at(1, MASTER, REPLICA), replaced, back))
                 .last()
                 .asString()
                 .startsWith("Split brain");
-        assertThat(SplitBrain.isAmong(both, replaced, timeline)).isFalse();
-        assertThat(SplitBrain.isAmong(both, back, timeline)).isTrue();
+        testimony.judge(at(1, MASTER, REPLICA));
+        assertThat(testimony.judge(replaced).stretches())
+                .noneMatch(stretch -> stretch.service() instanceof Service.Contested);
+        List<Stretch> stretches = List.of();
+        for (int poll = 0; poll < 3; poll++) {
+            Question question = Question.at(Span.at(back.timeMicros() + poll));
+            stretches = testimony
+                    .judge(back, Map.of(MASTER.id(), question, PROMOTED.id(), question))
+                    .stretches();
+        }
+        assertThat(stretches).singleElement().extracting(Stretch::service).isInstanceOf(Service.Contested.class);
     }
 
     @Test

@@ -56,22 +56,28 @@ public record SettledCheck(
 
     /** Surveys once. */
     public static SettledCheck once(Session session) {
+        return survey(session, new SurveyLedger());
+    }
+
+    private static SettledCheck survey(Session session, SurveyLedger ledger) {
         Optional<ClusterSurvey> survey =
                 session.answers().isEmpty() ? Optional.empty() : Optional.of(session.survey(Set.of()));
         SentinelReports sentinels =
                 survey.map(known -> known.picture().watching().reports()).orElseGet(session::sentinels);
         HealthEvidence evidence = new HealthEvidence(survey.map(ClusterSurvey::observation), sentinels)
-                .withTroubles(session.troubles(), session.gateway().routes());
+                .withTroubles(session.troubles(), session.gateway().routes())
+                .with(ledger.judge(session, survey.map(ClusterSurvey::observation), sentinels));
         return new SettledCheck(session, sentinels, evidence, List.of());
     }
 
     private static SettledCheck repeatWhile(Session session, long timeoutNanos, Predicate<SettledCheck> shouldRetry) {
-        SettledCheck first = once(session);
+        SurveyLedger ledger = new SurveyLedger();
+        SettledCheck first = survey(session, ledger);
         SettledCheck last = first;
         long deadline = System.nanoTime() + timeoutNanos;
-        while (shouldRetry.test(last) && System.nanoTime() < deadline) {
+        while (ledger.needsAnotherRound() || shouldRetry.test(last) && System.nanoTime() < deadline) {
             LockSupport.parkNanos(Session.POLL_NANOS);
-            SettledCheck next = once(last.session.refresh());
+            SettledCheck next = survey(last.session.refresh(), ledger);
             last = new SettledCheck(
                     next.session,
                     next.sentinels,
@@ -95,7 +101,6 @@ public record SettledCheck(
                 || finding instanceof MembershipFinding.InHandshake
                 || finding instanceof MembershipFinding.LinkDown
                 || finding instanceof MembershipFinding.BusPortClosed
-                || finding instanceof SlotFinding.SlotsClaimedTwice
                 || finding instanceof SlotFinding.KeysHidden
                 || finding instanceof ReplicationFinding.ReplicaSendsNoAck
                 || finding instanceof ReplicationFinding.ReplicaLinkDown;

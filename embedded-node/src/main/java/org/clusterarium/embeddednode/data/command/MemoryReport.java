@@ -8,6 +8,7 @@ import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
+import org.clusterarium.embeddednode.data.keyspace.Keyspace;
 import org.clusterarium.embeddednode.resp.DoubleText;
 import org.clusterarium.embeddednode.resp.ReplyWriter;
 
@@ -56,7 +57,7 @@ final class MemoryReport {
         long replicas =
                 node.clients().all().stream().filter(client -> client.isReplica).count();
         Usage use = new Usage(
-                datasetBytes(),
+                Math.max(Keyspace.EMPTY_BYTES, datasetBytes()),
                 node.replication().backlogBytes(),
                 (node.clients().all().size() - replicas) * CLIENT_BYTES,
                 replicas * CLIENT_BYTES);

@@ -4,6 +4,9 @@ import java.util.List;
 
 /** The databases of a node with their per-slot index, as the cluster, replication and persistence parts see them. */
 public interface Keyspace {
+    /** An empty server needs memory too: {@code maxmemory 1} refuses every write. */
+    long EMPTY_BYTES = 2;
+
     /** Keys in all databases, expired ones not yet removed included. */
     long size();
 

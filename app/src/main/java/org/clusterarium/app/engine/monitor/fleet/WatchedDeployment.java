@@ -133,6 +133,7 @@ final class WatchedDeployment {
         if (!hasChanged
                 && micros - judgedMicros < FIGURES_MICROS
                 && SurveyResult.isAlike(lastJudged, now)
+                && lastJudged.stretches().equals(now.stretches())
                 && lastJudged.sentinels().isAlike(now.sentinels())) {
             return status.flatMap(before -> track(now, before));
         }

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.poll;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.monitor.survey.SlotRounds;
 import org.clusterarium.app.engine.time.Time;
+import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -25,8 +27,10 @@ import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.observe.ChangeDetector;
 import org.clusterarium.model.observe.CoverageTime;
+import org.clusterarium.model.observe.Question;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.topology.BusLink;
 import org.clusterarium.model.topology.NodeId;
@@ -58,6 +62,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final NodePolls polls;
     private final PauseWatch pauses;
     private final HostResolver resolver;
+    private final Testimony testimony = new Testimony();
     private final AclWatch acl;
     private final CommandCounts counts;
     private final PollPlan plan;
@@ -112,6 +117,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
             // not needed in a lab, which knows which of its nodes are paused
             poller.noticeHangs();
         }
+        poller.onHeartbeat(testimony::noteHeartbeat);
         this.polls = new NodePolls(gateway, plan);
         this.acl = new AclWatch(gateway, time, surveyedAcl, poller::refresh);
         this.pauses = new PauseWatch(gateway, time, plan, poller::refresh);
@@ -139,7 +145,9 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     public void hideWhile(BooleanSupplier condition) {
         isHidden = condition;
         poller.hideWhile(() -> condition.getAsBoolean()
-                && !pauses.isAnyPaused()
+                // heartbeats cannot see the end of what only a probe shows
+                && latest.stretches().stream()
+                        .allMatch(stretch -> stretch.service().equals(Service.SERVED))
                 && sentinels.get().all().stream().allMatch(SentinelReports.SentinelReport::answers));
     }
 
@@ -299,12 +307,15 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     /** Adds the reasons for refused writes that INFO does not show. */
     private DeploymentSnapshot withObstacles(DeploymentSnapshot polled) {
         DeploymentSnapshot probed = acl.addTo(pauses.addTo(polled));
-        if (identity.kind() == DeploymentKind.REMOTE) {
-            // not needed in a lab, whose client writes all the time
-            counts.read(polled);
-        }
+        counts.read(polled);
         surveyedAcl.readNewSurvey();
-        return RefusedPolls.addTo(probed, troubles.get(), plan);
+        return RefusedPolls.addTo(probed, troubles.get(), plan.reachable());
+    }
+
+    private DeploymentSnapshot judge(DeploymentSnapshot poll) {
+        Map<NodeId, Question> questions = new HashMap<>(poller.questions());
+        questions.replaceAll((id, question) -> pauses.awaitsProbe(id) ? question.awaitingProbe() : question);
+        return testimony.judge(poll, questions);
     }
 
     private void publish(DeploymentSnapshot polled) {
@@ -319,7 +330,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         }
         DeploymentSnapshot linked = withObstacles(polled).withLinks(polls.links());
         DeploymentSnapshot snapshot =
-                resolver.mergeHosts(SentinelViews.withSentinels(linked, sentinels.get(), latest.topology()));
+                judge(resolver.mergeHosts(SentinelViews.withSentinels(linked, sentinels.get(), latest.topology())));
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())
                 : ChangeDetector.inLab(latest, snapshot);

@@ -87,9 +87,9 @@ final class PauseWatch implements CommandCounts.Reader {
                 status -> Stream.ofNullable(masters.get(status.id())).anyMatch(master -> master.paused.isPresent()));
     }
 
-    /** Whether a master is paused. Heartbeats cannot see the end of a pause. */
-    synchronized boolean isAnyPaused() {
-        return masters.values().stream().anyMatch(master -> master.paused.isPresent());
+    /** Whether there are signs of a pause of this master that no probe has looked into yet. */
+    synchronized boolean awaitsProbe(NodeId id) {
+        return Stream.ofNullable(masters.get(id)).anyMatch(master -> master.isProbed || master.hasSign);
     }
 
     private static boolean isProbeDue(Master master, NodeStatus status, long nowMicros) {

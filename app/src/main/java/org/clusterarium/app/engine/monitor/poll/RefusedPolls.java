@@ -2,16 +2,19 @@ package org.clusterarium.app.engine.monitor.poll;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Marks the servers that refuse the polls with an error. Without that, they would look like dead ones. */
-final class RefusedPolls {
+public final class RefusedPolls {
     private static final Map<TroubleKind, WriteObstacle> OBSTACLES = Map.of(
             TroubleKind.BUSY, WriteObstacle.BUSY,
             TroubleKind.LOADING, WriteObstacle.LOADING,
@@ -20,7 +23,8 @@ final class RefusedPolls {
     private RefusedPolls() {}
 
     /** @param troubles with the addresses at which the servers are reached */
-    static DeploymentSnapshot addTo(DeploymentSnapshot polled, List<Trouble> troubles, PollPlan plan) {
+    public static DeploymentSnapshot addTo(
+            DeploymentSnapshot polled, List<Trouble> troubles, BiFunction<NodeId, NodeAddress, NodeAddress> reachable) {
         DeploymentSnapshot marked = polled;
         for (Trouble trouble : troubles) {
             WriteObstacle obstacle =
@@ -31,7 +35,7 @@ final class RefusedPolls {
                         status -> !status.reachable()
                                 && polled.topology()
                                         .node(status.id())
-                                        .map(node -> plan.reachable()
+                                        .map(node -> reachable
                                                 .apply(node.id(), node.address())
                                                 .hostAndPort())
                                         .filter(trouble.node().hostAndPort()::equals)

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
 import org.clusterarium.app.engine.monitor.survey.Survey.ReaderContext;
 import org.clusterarium.app.engine.time.Time;
+import org.clusterarium.model.availability.Span;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -29,6 +30,7 @@ import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
 import org.clusterarium.model.observe.OwnViews;
+import org.clusterarium.model.observe.Question;
 import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.topology.ClusterNode;
@@ -71,6 +73,7 @@ public final class TopologyPoller implements AutoCloseable {
     private final Time time;
     private final Supplier<Surroundings> surroundings;
     private final Consumer<DeploymentSnapshot> sink;
+    private final AskedQuestions asked = new AskedQuestions();
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
     private final Map<NodeAddress, CompletableFuture<?>> inFlight = new ConcurrentHashMap<>();
     private final Map<NodeAddress, NodeObservation> latest = new ConcurrentHashMap<>();
@@ -83,12 +86,14 @@ public final class TopologyPoller implements AutoCloseable {
     private volatile Time.Task task = Time.Task.NONE;
     private volatile BooleanSupplier isHidden = () -> false;
     private volatile DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
+    private volatile Consumer<Span> onHeartbeat = _ -> {};
     private volatile boolean closed;
     private volatile boolean resting;
     private volatile boolean noticesHangs;
     /** When the cluster was last seen unhealthy, or a node late; at first far in the past. */
     private long lastAlarmMicros = Long.MIN_VALUE / 2;
 
+    private Map<NodeId, Question> questions = Map.of();
     private long lastChangeMicros;
     private long lastHeartbeatMicros;
 
@@ -136,6 +141,16 @@ public final class TopologyPoller implements AutoCloseable {
     /** From now on a node counts as silent when its answer is overdue, not only after the timeout. */
     void noticeHangs() {
         noticesHangs = true;
+    }
+
+    /** The listener gets the time of each heartbeat that has found no change, on the poller's thread. */
+    void onHeartbeat(Consumer<Span> listener) {
+        onHeartbeat = listener;
+    }
+
+    /** The questions behind the snapshot that the sink is given. Only for the poller's thread. */
+    Map<NodeId, Question> questions() {
+        return questions;
     }
 
     /** Returns when each node last replied; for a silent node, when the first unanswered request was sent. */
@@ -205,6 +220,8 @@ public final class TopologyPoller implements AutoCloseable {
                 && heartbeat.isSteady(
                         List.copyOf(latest.values()), plan.rhythm().timeout())) {
             lastHeartbeatMicros = now;
+            asked.repeated(now);
+            onHeartbeat.accept(Span.at(now));
             return true;
         }
         return false;
@@ -218,11 +235,12 @@ public final class TopologyPoller implements AutoCloseable {
         }
         DeploymentSnapshot before = snapshot;
         publishHalts();
-        Set<NodeAddress> asked = targets();
+        Set<NodeAddress> found = targets();
+        asked.retain(found);
         // an answer that misses this round would be shown only after the pause
         pollNodes(plan.rhythm().timeout().plus(labPause()));
         // a node that was only just found is asked before it counts as silent. In a chain, it names the next one
-        for (int depth = 0; depth < LONGEST_CHAIN && asked.addAll(targets()); depth++) {
+        for (int depth = 0; depth < LONGEST_CHAIN && found.addAll(targets()); depth++) {
             pollNodes(FIRST_ANSWER);
         }
         if (hasRivals(snapshot) && !hasRivals(before)) {
@@ -289,6 +307,7 @@ public final class TopologyPoller implements AutoCloseable {
     }
 
     private void assemble(long timeMicros) {
+        AskedQuestions sent = asked.copy();
         List<NodeObservation> answered = targets().stream()
                 .map(latest::get)
                 .flatMap(observation -> Optional.ofNullable(observation).stream())
@@ -296,6 +315,7 @@ public final class TopologyPoller implements AutoCloseable {
                 .toList();
         List<NodeObservation> seen = plan.lens().apply(answered);
         snapshot = SnapshotAssembler.assemble(snapshot, seen, surroundings.get(), timeMicros, views);
+        questions = sent.behind(snapshot, seen, plan);
     }
 
     private CompletableFuture<?> ask(NodeAddress address, PollTurns.Question question) {
@@ -315,7 +335,8 @@ public final class TopologyPoller implements AutoCloseable {
                 .thenAccept(answer -> {
                     deadlines.ended(address, answer.isPresent(), time.nowMicros());
                     answer.ifPresentOrElse(
-                            observation -> recordReply(address, observation), () -> markSilent(address, askedMicros));
+                            observation -> recordReply(address, askedMicros, observation),
+                            () -> markSilent(address, askedMicros));
                 })
                 .toCompletableFuture();
     }
@@ -330,12 +351,14 @@ public final class TopologyPoller implements AutoCloseable {
                         : CompletableFuture.completedStage(answer));
     }
 
-    private void recordReply(NodeAddress address, NodeObservation answer) {
+    private void recordReply(NodeAddress address, long askedMicros, NodeObservation answer) {
         answer.id().ifPresent(id -> sinceMicros.put(id, answer.timeMicros()));
         latest.put(address, answer);
+        asked.answered(address, askedMicros, answer);
     }
 
     private void markSilent(NodeAddress address, long askedMicros) {
+        asked.failed(address, askedMicros, time.nowMicros());
         Optional.ofNullable(latest.remove(address))
                 .flatMap(NodeObservation::id)
                 .ifPresent(id -> sinceMicros.put(id, askedMicros));

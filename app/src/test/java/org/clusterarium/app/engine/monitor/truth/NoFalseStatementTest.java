@@ -1,0 +1,60 @@
+package org.clusterarium.app.engine.monitor.truth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs the production monitor against drawn worlds, and compares all that it says with the truth. {@code -Dtruth.first} and {@code -Dtruth.seeds} choose other
+ * seeds.
+ */
+@Tag("slow")
+class NoFalseStatementTest {
+    private static final long FIRST_SEED = Long.getLong("truth.first", 0);
+    private static final int SEEDS = Integer.getInteger("truth.seeds", 10);
+
+    static List<Play.Fault> faults(Play play) {
+        return Stream.concat(LedgerChecks.of(play).stream(), StatementChecks.of(play).stream())
+                .toList();
+    }
+
+    @Test
+    void theMonitorSaysNothingFalse() {
+        Map<String, List<Long>> failedSeeds = new TreeMap<>();
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            for (String check : faults(Play.of(World.draw(seed))).stream()
+                    .map(Play.Fault::check)
+                    .distinct()
+                    .toList()) {
+                failedSeeds.computeIfAbsent(check, _ -> new ArrayList<>()).add(seed);
+            }
+        }
+
+        assertThat(failedSeeds.entrySet().stream()
+                        .map(kind -> "\n## " + kind.getKey() + ", seeds " + kind.getValue() + "\n"
+                                + shortest(World.draw(kind.getValue().getFirst()), kind.getKey())))
+                .isEmpty();
+    }
+
+    /** Leaves out each event that the fault does not need. */
+    private static String shortest(World.Script script, String check) {
+        for (int i = script.events().size() - 1; i >= 0 && !Boolean.getBoolean("truth.whole"); i--) {
+            if (faults(Play.of(script.without(i))).stream()
+                    .anyMatch(fault -> fault.check().equals(check))) {
+                script = script.without(i);
+            }
+        }
+        return script + "\n"
+                + faults(Play.of(script)).stream()
+                        .filter(fault -> fault.check().equals(check))
+                        .findFirst()
+                        .orElseThrow()
+                        .text();
+    }
+}

@@ -1,0 +1,136 @@
+package org.clusterarium.app.engine.monitor.truth;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.monitor.truth.Truth.Period;
+import org.clusterarium.app.engine.monitor.truth.WatchedWorld.Said;
+import org.clusterarium.model.availability.Tolerances;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.health.DeploymentStatus;
+import org.clusterarium.model.health.Notification;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.topology.NodeId;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Compares headlines, incidents and notifications with the truth. */
+final class StatementChecks {
+    /** The evidence of a probe counts for twice as long as an answer. */
+    private static final long EVIDENCE_MICROS = 2 * Tolerances.answerMicros(20);
+
+    private final Play play;
+    private final List<Play.Fault> faults = new ArrayList<>();
+
+    private StatementChecks(Play play) {
+        this.play = play;
+    }
+
+    static List<Play.Fault> of(Play play) {
+        StatementChecks checks = new StatementChecks(play);
+        play.watched().statuses().forEach(said -> checks.checkHeadline(said.atMicros(), said.what()));
+        play.watched().statuses().getLast().what().incidents().forEach(checks::checkIncident);
+        checks.checkNotifications();
+        return checks.faults;
+    }
+
+    private void checkHeadline(long nowMicros, DeploymentStatus status) {
+        long polledMicros = status.snapshot().timeMicros();
+        for (Finding finding : status.verdict().health().findings()) {
+            String kind = finding.getClass().getSimpleName();
+            if (finding.state() == HealthState.OUTAGE
+                    && !was(Keys::isOutage, polledMicros - EVIDENCE_MICROS, nowMicros)) {
+                faults.add(play.fault("false headline " + kind, nowMicros, finding));
+            }
+            if (finding.state() == HealthState.OUTAGE && mixesShards(finding)) {
+                faults.add(play.fault("mixed shards in " + kind, nowMicros, finding));
+            }
+        }
+    }
+
+    private void checkIncident(Incident incident) {
+        long endMicros = incident.endMicros().orElse(Long.MAX_VALUE / 2);
+        boolean hasLoss = incident.hasLostKeys() || incident.lostWrites() > 0;
+        if (incident.worst() == HealthState.OUTAGE
+                && !hasLoss
+                && !was(Keys::isOutage, earliestMicros(incident) - EVIDENCE_MICROS, endMicros)) {
+            faults.add(play.fault("false outage in an incident", incident.startMicros(), incident.facts()));
+        }
+        for (Incident.Outage outage : incident.outages()) {
+            long fromMicros = outage.first().timeMicros();
+            long untilMicros = Math.min(outage.untilMicros(), endMicros);
+            if (!was(period -> !Keys.isServed(period), fromMicros - EVIDENCE_MICROS, untilMicros)) {
+                faults.add(play.fault("false refusal in an incident", fromMicros, outage));
+            }
+        }
+    }
+
+    private static long earliestMicros(Incident incident) {
+        return incident.facts().stream()
+                .mapToLong(fact -> fact instanceof IncidentFact.Gap gap ? gap.fromMicros() : fact.timeMicros())
+                .reduce(incident.startMicros(), Math::min);
+    }
+
+    /** Each alarm has one all-clear, once everything is healed. An orderly script has no alarm of an outage. */
+    private void checkNotifications() {
+        Map<Long, Said<Notification>> last = new HashMap<>();
+        for (Said<Notification> said : play.watched().notifications()) {
+            Notification now = said.what();
+            Said<Notification> before = last.put(now.incident().startMicros(), said);
+            boolean isAlarm = now.kind() == Notification.Kind.WORSE;
+            if (!isAlarm
+                    && (before == null
+                            || before.what().kind() == now.kind()
+                                    && before.what().incident().endMicros().isPresent())) {
+                faults.add(play.fault("all-clear without an alarm", said.atMicros(), now));
+            }
+            if (isAlarm
+                    && now.state() == HealthState.OUTAGE
+                    && play.world().script().isOrderly()
+                    && !was(period -> period.writable().size() > 1, 0, said.atMicros())) {
+                faults.add(play.fault(
+                        "alarm in an orderly run",
+                        said.atMicros(),
+                        now.incident().facts()));
+            }
+        }
+        List<Said<Notification>> all = play.watched().notifications();
+        if (!all.isEmpty()
+                && all.getLast().what().kind() == Notification.Kind.WORSE
+                && play.watched().statuses().getLast().what().state() == HealthState.HEALTHY
+                && !was(
+                        Keys::isOutage,
+                        play.snapshots().getLast().timeMicros() - 3 * EVIDENCE_MICROS,
+                        Long.MAX_VALUE / 2)) {
+            faults.add(play.fault(
+                    "alarm without an all-clear",
+                    all.getLast().atMicros(),
+                    all.getLast().what()));
+        }
+    }
+
+    /** Whether some keys were in this state, or their master counts as lost by the assumption of the ledger. */
+    private boolean was(Predicate<Period> state, long fromMicros, long toMicros) {
+        return play.keys().stream().anyMatch(keys -> keys.was(state, fromMicros, toMicros))
+                || play.world().isObserverDisturbed(fromMicros, toMicros)
+                        && play.world().servers().stream()
+                                .anyMatch(server -> play.world().truth().wasLostToAPeer(server, fromMicros, toMicros));
+    }
+
+    private boolean mixesShards(Finding finding) {
+        List<NodeId> named = Stream.of(finding.getClass().getRecordComponents())
+                .map(component -> ReflectionSupport.invokeMethod(component.getAccessor(), finding))
+                .flatMap(value -> value instanceof Collection<?> many ? many.stream() : Stream.of(value))
+                .flatMap(value -> value instanceof NodeId node ? Stream.of(node) : Stream.empty())
+                .toList();
+        return play.keys().stream()
+                        .filter(keys -> named.stream().anyMatch(keys::has))
+                        .count()
+                > 1;
+    }
+}

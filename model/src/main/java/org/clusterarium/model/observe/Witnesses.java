@@ -1,0 +1,154 @@
+package org.clusterarium.model.observe;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.clusterarium.model.availability.Evidence.Contact;
+import org.clusterarium.model.availability.Evidence.Report;
+import org.clusterarium.model.availability.Evidence.Reporter;
+import org.clusterarium.model.availability.Evidence.Route;
+import org.clusterarium.model.availability.Evidence.Sight;
+import org.clusterarium.model.availability.Span;
+import org.clusterarium.model.availability.Tolerances;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.InstanceReport;
+import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.clusterarium.model.topology.SlotSet;
+
+/** Reads what cluster nodes, replicas and Sentinels say about masters. Their times become ages, because the clocks of other machines can be wrong. */
+final class Witnesses {
+    /** A cluster node sends a ping each second, so the newest time in its view is about this much older than its clock at most. */
+    private static final long PING_MICROS = 1_100_000;
+
+    /**
+     * The replication link of a replica.
+     *
+     * @param fedMicros its master has sent data after this moment
+     */
+    record Link(boolean isLost, OptionalLong fedMicros) {
+        /** The link is also down during a full copy, from a master that works. */
+        static Link of(NodeStatus now, Optional<NodeStatus> before) {
+            return new Link(
+                    !now.masterLinkUp() && !now.copying(),
+                    before
+                            .filter(was -> was.masterLinkUp()
+                                    && now.masterLinkUp()
+                                    && now.replicationOffset() > was.replicationOffset())
+                            .stream()
+                            .mapToLong(NodeStatus::asOfMicros)
+                            .findAny());
+        }
+
+        Sight addTo(Sight sight) {
+            return new Sight(
+                    isLost ? Contact.LOST : sight.contact(),
+                    LongStream.concat(sight.aliveMicros().stream(), fedMicros.stream())
+                            .max(),
+                    sight.missedMicros());
+        }
+    }
+
+    private Witnesses() {}
+
+    /** What a newcomer does not know yet proves nothing, so only a node that owns slots or follows a master reports. */
+    static Report ofClusterNode(
+            DeploymentSnapshot poll, ClusterNode self, Link link, Question question, Set<NodeId> heard) {
+        ClusterTopology view = question.view().orElseGet(() -> poll.views().getOrDefault(self.id(), poll.topology()));
+        List<Route> routes = new ArrayList<>();
+        Map<NodeId, Sight> sights = new HashMap<>();
+        boolean isMember = self.isReplica() || !self.slots().isEmpty();
+        for (ClusterNode owner : isMember ? view.owners() : List.<ClusterNode>of()) {
+            if (!heard.contains(owner.id())) {
+                routes.add(new Route("", owner.id(), owner.slots(), List.of()));
+                Sight sight = question.view().isPresent() ? sight(owner, view, question.viewed()) : sight(owner);
+                sights.put(owner.id(), self.masterId().equals(Optional.of(owner.id())) ? link.addTo(sight) : sight);
+            }
+        }
+        return new Report(question.viewed(), self.id(), Reporter.CLUSTER_NODE, routes, sights);
+    }
+
+    private static Sight sight(ClusterNode master) {
+        return Sight.of(isFlagged(master) || !master.linkConnected() ? Contact.LOST : Contact.WAITS);
+    }
+
+    /** A flag can be hearsay, and outlasts a return, so it counts only while the node's own ping waits. */
+    private static Sight sight(ClusterNode master, ClusterTopology view, Span at) {
+        long newestMillis = view.nodes().stream()
+                .mapToLong(node -> Math.max(node.pingSentMillis(), node.pongReceivedMillis()))
+                .max()
+                .orElseThrow();
+        boolean waits = master.pingSentMillis() != 0;
+        boolean isLost = !master.linkConnected() || waits && isFlagged(master);
+        boolean hasClock =
+                view.nodes().stream().anyMatch(node -> node.pongReceivedMillis() != 0 && node.pingSentMillis() == 0);
+        return new Sight(
+                isLost ? Contact.LOST : waits ? Contact.WAITS : Contact.REACHES,
+                hasClock && master.pongReceivedMillis() != 0
+                        ? ago(at.earliestMicros() - PING_MICROS, newestMillis - master.pongReceivedMillis())
+                        : OptionalLong.empty(),
+                waits ? ago(at.latestMicros(), newestMillis - master.pingSentMillis()) : OptionalLong.empty());
+    }
+
+    private static boolean isFlagged(ClusterNode node) {
+        return node.has(NodeFlag.PFAIL) || node.has(NodeFlag.FAIL);
+    }
+
+    private static OptionalLong ago(long micros, long millis) {
+        return OptionalLong.of(micros - millis * 1_000);
+    }
+
+    /** A link stays up for a minute after its master has begun to hang, so it must not outvote Sentinels. */
+    static Report ofReplica(DeploymentSnapshot poll, ClusterNode self, Link link, Span at) {
+        Contact linked = poll.sentinels().answering().isEmpty() ? Contact.REACHES : Contact.WAITS;
+        Optional<NodeId> master = self.masterId();
+        return new Report(
+                at,
+                self.id(),
+                Reporter.REPLICA,
+                master.stream()
+                        .map(id -> new Route("", id, SlotSet.ALL, List.of()))
+                        .toList(),
+                master.map(id -> Map.of(id, link.addTo(Sight.of(linked)))).orElse(Map.of()));
+    }
+
+    /** @param earlierMicros when its previous answer arrived, after which the question was sent */
+    static Report ofSentinel(SentinelReport sentinel, long earlierMicros) {
+        long answeredMicros = sentinel.asOfMicros();
+        Span at = new Span(
+                Math.clamp(earlierMicros, answeredMicros - Tolerances.answerMicros(0), answeredMicros), answeredMicros);
+        List<Route> routes = new ArrayList<>();
+        Map<NodeId, Sight> sights = new HashMap<>();
+        for (MasterReport master : sentinel.masters()) {
+            InstanceReport named = master.announced();
+            NodeId id = AddressId.of(named.address());
+            routes.add(new Route(
+                    master.name(),
+                    id,
+                    SlotSet.ALL,
+                    master.servers().stream().map(AddressId::of).toList()));
+            sights.put(id, sight(named, at));
+        }
+        return new Report(at, sentinel.key(), Reporter.SENTINEL, routes, sights);
+    }
+
+    /** A Sentinel starts all ages anew when it resets a master, and has no run id until the next answer. */
+    private static Sight sight(InstanceReport server, Span at) {
+        boolean isReaching = server.isUsable() && server.pendingMillis() == 0;
+        return new Sight(
+                server.isLost() ? Contact.LOST : isReaching ? Contact.REACHES : Contact.WAITS,
+                server.id().isEmpty() ? OptionalLong.empty() : ago(at.earliestMicros(), server.answerMillis()),
+                server.pendingMillis() == 0 ? OptionalLong.empty() : ago(at.latestMicros(), server.pendingMillis()));
+    }
+}
