@@ -15,13 +15,19 @@ import org.clusterarium.app.engine.operation.run.JournalFile;
 import org.clusterarium.app.engine.storage.RecordingStore;
 import org.clusterarium.app.engine.storage.SettingsFile;
 import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.availability.Cause;
+import org.clusterarium.model.availability.Service;
+import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.history.Metric;
+import org.clusterarium.model.history.PastReader;
+import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationJournal;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
@@ -100,6 +106,37 @@ class FilesOfEarlierCommitsTest {
         assertThat(RecordingStore.load(files.resolve("failover.clusterarium")).events())
                 .filteredOn(TraceEvent.Promoted.class::isInstance)
                 .hasSize(1);
+    }
+
+    @Test
+    void theRecordingGetsTheStretchesOfItsFailover() throws IOException {
+        assertFailover(RecordingStore.load(files.resolve("failover.clusterarium")));
+    }
+
+    @Test
+    void aReplayOfTheHistoryGetsTheStretchesOfItsFailover() throws IOException {
+        try (HistoryStore history = new HistoryStore(copy("history.sqlite"), Clock.fixed(RECORDED, ZoneOffset.UTC))) {
+            long moment = history.incidents("orders", START, END).getFirst().startMicros();
+            Recording replay = PastReader.read(history, "orders", new Period(START, END), moment)
+                    .orElseThrow();
+
+            assertFailover(replay);
+            history.put("copy", replay.snapshots().getLast());
+            assertThat(history.snapshotAt("copy", END).orElseThrow().stretches())
+                    .isEqualTo(replay.snapshots().getLast().stretches());
+        }
+    }
+
+    private static void assertFailover(Recording recording) {
+        assertThat(recording.snapshots())
+                .allMatch(snapshot -> !snapshot.stretches().isEmpty());
+        assertThat(recording.snapshots().stream().flatMap(snapshot -> snapshot.stretches().stream()))
+                .map(Stretch::service)
+                .noneMatch(Service.Contested.class::isInstance)
+                .anyMatch(service -> service instanceof Service.Refused refused && refused.cause() == Cause.LOST);
+        assertThat(recording.snapshots().getLast().stretches())
+                .map(Stretch::service)
+                .containsOnly(Service.SERVED);
     }
 
     @Test

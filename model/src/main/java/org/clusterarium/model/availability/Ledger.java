@@ -50,6 +50,15 @@ public final class Ledger {
         dossiers.values().forEach(dossier -> dossier.repeat(at));
     }
 
+    /** Takes the word of a complete record, such as a log, that nothing has changed up to this moment. */
+    public void holdUntil(long micros) {
+        entries = entries.stream()
+                .map(entry -> entry.isPresent() && entry.proven().earliestMicros() < micros
+                        ? entry.provenBy(new Proof(entry.known(), Span.at(micros)), entry.began())
+                        : entry)
+                .toList();
+    }
+
     /** Whether a server has answered a question that was sent after its last silence. */
     public boolean hears(NodeId server) {
         return Optional.ofNullable(dossiers.get(server))

@@ -3,12 +3,15 @@ package org.clusterarium.model.deployment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.availability.Stretch;
@@ -48,7 +51,7 @@ public record DeploymentSnapshot(
         Map<NodeId, ClusterTopology> views,
         Map<NodeId, List<BusLink>> links,
         SentinelReports sentinels,
-        @RecordCodec.Unsaved List<Stretch> stretches) {
+        @RecordCodec.Since(2) List<Stretch> stretches) {
     public static final DeploymentSnapshot EMPTY = new DeploymentSnapshot(
             0, ClusterTopology.EMPTY, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
 
@@ -127,6 +130,11 @@ public record DeploymentSnapshot(
         return stretches.stream()
                 .anyMatch(stretch -> stretch.service().equals(Service.UNKNOWN)
                         && timeMicros - stretch.began().latestMicros() > Tolerances.answerMicros(nodes.size()));
+    }
+
+    /** The services of all stretches. Unlike those, they stay the same while slots move. */
+    public Set<Service> services() {
+        return stretches.stream().map(Stretch::service).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Whether every node that has given its view of the cluster knows all nodes. False without any view. */

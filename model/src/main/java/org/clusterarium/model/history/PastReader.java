@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.observe.ChangeDetector;
+import org.clusterarium.model.observe.Hindsight;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
@@ -66,8 +67,9 @@ public final class PastReader {
         }
         changes.add(from);
         NavigableMap<Long, DeploymentSnapshot> states = new TreeMap<>();
+        Hindsight hindsight = new Hindsight();
         for (long time : changes) {
-            history.snapshotAt(deployment, time).ifPresent(state -> states.put(time, state));
+            history.snapshotAt(deployment, time).ifPresent(state -> states.put(time, hindsight.judgeState(state)));
         }
         return states.isEmpty() ? Optional.empty() : Optional.of(recording(states, to));
     }
@@ -130,7 +132,8 @@ public final class PastReader {
                 state.probe(),
                 state.views(),
                 state.links(),
-                state.sentinels());
+                state.sentinels(),
+                state.stretches());
     }
 
     /** Returns the status with the metrics of the given time. Returns it unchanged if these are missing, or at least a minute older than the status. */

@@ -110,6 +110,11 @@ public final class Testimony {
         ledger.advanceTo(at.latestMicros());
     }
 
+    /** Notes that the state of the last poll has lasted up to this moment. */
+    void holdUntil(long micros) {
+        ledger.holdUntil(micros);
+    }
+
     private static Silence silence(NodeStatus status) {
         return status.process().isHalted()
                 ? Silence.HALTED

@@ -7,7 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.observe.Hindsight;
+import org.clusterarium.model.text.LineReader;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
@@ -17,10 +20,11 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** Writes and reads recording files. Topologies are stored as changes from the previous snapshot. Bus connections are left out. */
+/** Writes and reads recording files. Topologies and stretches are stored as changes from the previous snapshot. Bus connections are left out. */
 public final class RecordingCodec {
+    /** Format 2 has the stretches. */
     static final RecordFile<Saved> FILE =
-            new RecordFile<>("Recording", Saved.class, new TextLimits(300_000, 4_000_000, 5_000));
+            new RecordFile<>("Recording", Saved.class, new TextLimits(300_000, 4_000_000, 5_000), 2);
 
     /** Limit of nodes in all snapshots together: a small file could describe enough changes to fill the memory. */
     private static final long MAX_NODES = 50_000_000;
@@ -37,7 +41,7 @@ public final class RecordingCodec {
     /**
      * A snapshot as it is stored, relative to the previous one.
      *
-     * @param rest the snapshot without its topology and views
+     * @param rest the snapshot without its topology and views, and without its stretches if the previous one has the same
      * @param observers the nodes whose own views the snapshot has
      * @param views the changes of those views that differ from the previous snapshot
      */
@@ -86,7 +90,9 @@ public final class RecordingCodec {
                 }
             }
             moments.add(new SnapshotDelta(
-                    withTopologies(snapshot, ClusterTopology.EMPTY, Map.of()),
+                    withTopologies(snapshot, ClusterTopology.EMPTY, Map.of())
+                            .withStretches(
+                                    snapshot.stretches().equals(before.stretches()) ? List.of() : snapshot.stretches()),
                     Change.of(before.topology(), snapshot.topology()),
                     List.copyOf(snapshot.views().keySet()),
                     views));
@@ -104,13 +110,14 @@ public final class RecordingCodec {
     }
 
     /**
-     * Reads a recording.
+     * Reads a recording. One of format 1 gets its stretches now.
      *
      * @throws MalformedTextException naming line and reason, also if the end is missing
      * @throws IOException if the source fails
      */
     public static Recording read(Reader source) throws IOException {
-        Saved saved = FILE.read(source);
+        LineReader lines = FILE.open(source);
+        Saved saved = FILE.readRest(lines);
         List<DeploymentSnapshot> snapshots = new ArrayList<>();
         DeploymentSnapshot before = DeploymentSnapshot.EMPTY;
         long nodes = 0;
@@ -128,10 +135,18 @@ public final class RecordingCodec {
             if (nodes > MAX_NODES) {
                 throw new MalformedTextException("Recording", 1, "too many nodes in all its snapshots");
             }
-            before = withTopologies(moment.rest(), topology, views);
+            List<Stretch> stretches = moment.rest().stretches();
+            before = withTopologies(moment.rest(), topology, views)
+                    .withStretches(stretches.isEmpty() ? before.stretches() : stretches);
             snapshots.add(before);
         }
-        return new Recording(saved.deployment(), saved.from(), saved.to(), snapshots, saved.events(), saved.traffic());
+        return new Recording(
+                saved.deployment(),
+                saved.from(),
+                saved.to(),
+                lines.version() == 1 ? Hindsight.ofRecording(snapshots) : snapshots,
+                saved.events(),
+                saved.traffic());
     }
 
     private static DeploymentSnapshot withTopologies(

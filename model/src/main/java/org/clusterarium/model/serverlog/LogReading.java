@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.observe.Hindsight;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.serverlog.Silence.Statement;
@@ -133,7 +134,7 @@ public final class LogReading {
             replay = new LogReplay(directory, owners, new SnapshotBuilder(Shape.CLUSTER));
             replay.run(from, statements, silences);
         }
-        return new Recording(name, from, to, replay.snapshots(), replay.events(), List.of());
+        return new Recording(name, from, to, Hindsight.ofLogs(replay.snapshots()), replay.events(), List.of());
     }
 
     /** The slot owners at the start of the logs. The time of the CLUSTER NODES reply is unknown, so promotions are traced back to the former masters. */

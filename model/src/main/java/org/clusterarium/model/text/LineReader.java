@@ -34,6 +34,7 @@ public final class LineReader {
     private boolean truncated;
     private long lastTimestamp;
     private boolean hasNames;
+    private int version = Integer.MAX_VALUE;
 
     /**
      * Creates a reader.
@@ -50,6 +51,17 @@ public final class LineReader {
     LineReader withNames(boolean named) {
         hasNames = named;
         return this;
+    }
+
+    /** From now on, records lack the components that came after this version of their format. */
+    LineReader ofVersion(int found) {
+        version = found;
+        return this;
+    }
+
+    /** The version of the format, once a {@link RecordFile} has read it. */
+    public int version() {
+        return version;
     }
 
     void name(String field) {

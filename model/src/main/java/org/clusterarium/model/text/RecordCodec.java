@@ -31,6 +31,13 @@ public final class RecordCodec<T> {
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Unsaved {}
 
+    /** Marks a {@code List} that files have from this version of their format on. In earlier ones it is empty. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Since {
+        int value();
+    }
+
     public RecordCodec(Class<T> type) {
         this.type = type;
         form = type.isSealed() ? new KindForm(type) : new RecordForm(type, false);

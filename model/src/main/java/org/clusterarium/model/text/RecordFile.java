@@ -20,7 +20,9 @@ public final class RecordFile<T> {
     private final TextLimits limits;
     private final RecordForm form;
     private final int version;
-    private final Conversion conversion;
+
+    /** Empty if the fields have no names, and earlier versions are read as they are. */
+    private final Optional<Conversion> conversion;
 
     /** Converts the lines behind the header line, from an earlier version to the present one. */
     public interface Conversion {
@@ -34,11 +36,20 @@ public final class RecordFile<T> {
      * @param limits for reading; if they permit nodes, each full node id is written only once
      */
     public RecordFile(String name, Class<T> type, TextLimits limits) {
-        this(name, type, limits, 1, earlier -> "");
+        this(name, type, limits, 1);
+    }
+
+    /** Creates a file format without names, whose later versions have only added components that are marked with {@link RecordCodec.Since}. */
+    public RecordFile(String name, Class<T> type, TextLimits limits, int version) {
+        this(name, type, limits, version, Optional.empty());
     }
 
     /** Creates a file format of a later version, in which each field stands behind its name. */
     public RecordFile(String name, Class<T> type, TextLimits limits, int version, Conversion conversion) {
+        this(name, type, limits, version, Optional.of(conversion));
+    }
+
+    private RecordFile(String name, Class<T> type, TextLimits limits, int version, Optional<Conversion> conversion) {
         this.version = version;
         this.conversion = conversion;
         this.name = name;
@@ -67,7 +78,11 @@ public final class RecordFile<T> {
 
     /** Reads a record within other limits than the default ones. */
     public T read(Reader source, TextLimits customLimits) throws IOException {
-        LineReader lines = open(source, customLimits);
+        return readRest(open(source, customLimits));
+    }
+
+    /** Reads the record from the lines that {@link #open} has returned; nothing may follow it. */
+    public T readRest(LineReader lines) throws IOException {
         T record = readPrefix(lines);
         if (lines.nextLine()) {
             throw lines.malformed("something follows after the end");
@@ -86,11 +101,11 @@ public final class RecordFile<T> {
             return Optional.empty();
         }
         LineReader lines = new LineReader(name, new StringReader(text), limits);
-        return readVersion(lines) == version ? Optional.empty() : Optional.of(convert(lines));
+        return readVersion(lines) == version || conversion.isEmpty() ? Optional.empty() : Optional.of(convert(lines));
     }
 
     private String convert(LineReader earlier) throws IOException {
-        return magic + " " + version + "\n" + conversion.convert(earlier);
+        return magic + " " + version + "\n" + conversion.orElseThrow().convert(earlier);
     }
 
     private int readVersion(LineReader lines) throws IOException {
@@ -116,13 +131,14 @@ public final class RecordFile<T> {
 
     private LineReader open(Reader source, TextLimits within) throws IOException {
         LineReader lines = new LineReader(name, source, within);
-        return readVersion(lines) == version
-                ? lines.withNames(version > 1)
+        int found = readVersion(lines);
+        return found == version || conversion.isEmpty()
+                ? lines.ofVersion(found).withNames(conversion.isPresent())
                 : open(new StringReader(convert(lines)), within);
     }
 
     /** Returns a writer of lines, for a text that goes on after the record. */
     public LineWriter writer(Appendable out) {
-        return new LineWriter(out, limits.nodes() > 0).withNames(version > 1);
+        return new LineWriter(out, limits.nodes() > 0).withNames(conversion.isPresent());
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
+import java.util.List;
 import java.util.Optional;
 
 /** Encodes a record: the words of all its components in order, then their lines. */
@@ -12,6 +13,7 @@ final class RecordForm extends Form {
     private final boolean isOfKind;
     private final RecordComponent[] components;
     private final Form[] forms;
+    private final int[] firstVersions;
     private final Constructor<?> constructor;
     private final boolean hasLines;
 
@@ -26,6 +28,7 @@ final class RecordForm extends Form {
         components = type.getRecordComponents();
         constructor = Records.constructor(type);
         forms = new Form[components.length];
+        firstVersions = new int[components.length];
         boolean anyLines = false;
         for (int i = 0; i < forms.length; i++) {
             forms[i] = components[i].isAnnotationPresent(RecordCodec.Unsaved.class)
@@ -35,12 +38,18 @@ final class RecordForm extends Form {
                             this,
                             components[i].isAnnotationPresent(RecordCodec.Exact.class));
             anyLines |= forms[i].hasLines();
+            RecordCodec.Since since = components[i].getAnnotation(RecordCodec.Since.class);
+            firstVersions[i] = since == null ? 0 : since.value();
         }
         hasLines = anyLines;
     }
 
     private static Form unsaved(Class<?> type) {
         return type == String.class ? UNSAVED_TEXT : type == Optional.class ? UNSAVED_OPTIONAL : UNSAVED_LIST;
+    }
+
+    private boolean isLaterThanFile(int component, LineReader in) {
+        return in.version() < firstVersions[component];
     }
 
     boolean isOfKind() {
@@ -86,6 +95,10 @@ final class RecordForm extends Form {
     Object readNamed(LineReader in) throws IOException {
         Object[] values = new Object[forms.length];
         for (int i = 0; i < forms.length; i++) {
+            if (isLaterThanFile(i, in)) {
+                values[i] = List.of();
+                continue;
+            }
             in.expectLine();
             in.expect(components[i].getName());
             Object partial = forms[i].read(in);
@@ -99,6 +112,10 @@ final class RecordForm extends Form {
     Object read(LineReader in) {
         Object[] values = new Object[forms.length];
         for (int i = 0; i < forms.length; i++) {
+            if (isLaterThanFile(i, in)) {
+                values[i] = List.of();
+                continue;
+            }
             in.name(components[i].getName());
             boolean isLeftOut = !in.hasWord() && components[i].isAnnotationPresent(RecordCodec.Added.class);
             values[i] = isLeftOut ? Optional.empty() : forms[i].read(in);
@@ -113,7 +130,7 @@ final class RecordForm extends Form {
         }
         Object[] values = (Object[]) partial;
         for (int i = 0; i < forms.length; i++) {
-            values[i] = forms[i].readLines(values[i], in);
+            values[i] = isLaterThanFile(i, in) ? values[i] : forms[i].readLines(values[i], in);
         }
         return make(values, in);
     }

@@ -113,7 +113,8 @@ public final class ShownMoments {
                 poll.probe(),
                 poll.views(),
                 poll.links(),
-                poll.sentinels());
+                poll.sentinels(),
+                poll.stretches());
     }
 
     /** Sentinels that die together with a master cannot replace it. Their reports can be older than the poll that shows the dead master. */

@@ -47,7 +47,8 @@ final class TurningPoints {
     }
 
     private static boolean isAlike(DeploymentSnapshot one, DeploymentSnapshot other) {
-        return one.health().coveredSlots().size()
+        return one.services().equals(other.services())
+                && one.health().coveredSlots().size()
                         == other.health().coveredSlots().size()
                 && one.refusals().equals(other.refusals())
                 && roles(one).equals(roles(other));

@@ -6,12 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.Seeds;
+import org.clusterarium.model.availability.Cause;
+import org.clusterarium.model.availability.Service;
+import org.clusterarium.model.availability.Shard;
+import org.clusterarium.model.availability.Span;
+import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.TextLimits;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.RecordedDeployment;
@@ -31,6 +39,23 @@ class RecordingCodecTest {
             assertThat(read(text)).isEqualTo(recording);
             assertThat(read(text.replace("\n", "\r\n"))).isEqualTo(recording);
         });
+    }
+
+    @Test
+    void stretchesAreSavedOnceWhileTheyLast() throws IOException {
+        List<Stretch> lost = List.of(new Stretch(
+                Shard.CLUSTER, SlotSet.ALL, new Service.Refused(Cause.LOST, Optional.of(Sample.M1)), new Span(3, 7)));
+        List<Stretch> served = List.of(new Stretch(
+                new Shard(2, "shop", List.of(Sample.M1, Sample.R2)), SlotSet.ALL, Service.SERVED, new Span(20, 30)));
+        List<DeploymentSnapshot> polls = LongStream.of(10, 20, 30, 40)
+                .mapToObj(
+                        micros -> Sample.snapshot(micros, Sample.healthy()).withStretches(micros < 30 ? lost : served))
+                .toList();
+
+        String text = write(new Recording("lab", 10, 40, polls, List.of(), List.of()));
+
+        assertThat(read(text).snapshots()).isEqualTo(polls);
+        assertThat(text).containsOnlyOnce("LOST").containsOnlyOnce("shop");
     }
 
     @Test
@@ -79,7 +104,7 @@ class RecordingCodecTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     garbage                                | 1 | this is no recording
-                    clusterarium-recording 2;              | 1 | a later release of Clusterarium wrote this recording
+                    clusterarium-recording 3;              | 1 | a later release of Clusterarium wrote this recording
                     clusterarium-recording 1;deployment a; | 3 | the text is cut off
                     HEADsnapshots 0                        | 5 | the line does not end
                     HEADsnapshots 0;events 1;              | 7 | the text is cut off

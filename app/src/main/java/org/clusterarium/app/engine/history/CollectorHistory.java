@@ -36,7 +36,7 @@ public final class CollectorHistory implements History {
 
     private static final TextLimits LIMITS = new TextLimits(300_000, 3_000_000, 5_000);
     private static final RecordFile<Question> QUESTIONS = new RecordFile<>("Question", Question.class, LIMITS);
-    private static final RecordFile<Answer> ANSWERS = new RecordFile<>("Answer", Answer.class, LIMITS);
+    private static final RecordFile<Answer> ANSWERS = new RecordFile<>("Answer", Answer.class, LIMITS, 2);
 
     private final HistorySource source;
     private final Tunnel tunnel;

@@ -46,8 +46,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class HistoryStore implements History, AutoCloseable {
     private static final TextLimits LIMITS = new TextLimits(300_000, 1_000_000, 5_000);
+
+    /** Format 2 has the stretches. */
     private static final RecordFile<DeploymentSnapshot> SNAPSHOTS =
-            new RecordFile<>("Moment", DeploymentSnapshot.class, LIMITS);
+            new RecordFile<>("Moment", DeploymentSnapshot.class, LIMITS, 2);
 
     /** Format 2 has the answers about lost writes, which earlier releases cannot read. */
     private static final RecordFile<Incident> INCIDENTS =
@@ -160,7 +162,8 @@ public final class HistoryStore implements History, AutoCloseable {
                             ProbeReport.NONE,
                             Map.of(),
                             Map.of(),
-                            snapshot.sentinels()),
+                            snapshot.sentinels(),
+                            snapshot.stretches()),
                     out);
         }
         writer.change(connection -> {

@@ -120,7 +120,7 @@ final class DeploymentRecorder {
                         now.answers(node.id()),
                         now.health().ok()))
                 .toList();
-        return List.of(servers, sentinels);
+        return List.of(servers, sentinels, now.services());
     }
 
     /** Writes what is new, unless another process records this deployment. */
