@@ -54,7 +54,8 @@ final class Dossier {
             }
             case Report said -> {
                 Map<NodeId, Sight> dated = new HashMap<>(said.sights());
-                dated.replaceAll((other, sight) -> dated(sight, Optional.ofNullable(sights.get(other)), said.at()));
+                dated.replaceAll((other, sight) ->
+                        dated(stillLost(other, sight), Optional.ofNullable(sights.get(other)), said.at()));
                 sights = dated;
                 report = Optional.of(said);
                 silence = silence.filter(_ -> said.kind() != Evidence.Reporter.SENTINEL);
@@ -64,6 +65,18 @@ final class Dossier {
                 silence = Optional.of(none);
             }
         }
+    }
+
+    /** The kernel of a master that hangs accepts a new connection. It stays lost while a question from before the last report has no answer. */
+    private Sight stillLost(NodeId master, Sight sight) {
+        boolean isStillLost = sight.contact() == Contact.WAITS
+                && sightOf(master)
+                        .filter(before -> before.contact() == Contact.LOST)
+                        .isPresent()
+                && report.filter(last -> sight.missedMicros().orElse(Long.MAX_VALUE)
+                                < last.at().earliestMicros())
+                        .isPresent();
+        return isStillLost ? new Sight(Contact.LOST, sight.aliveMicros(), sight.missedMicros()) : sight;
     }
 
     /** A witness keeps its last sign of life. One that gives no date for a loss has had it since its first report of it. */
