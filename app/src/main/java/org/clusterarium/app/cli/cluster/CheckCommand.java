@@ -175,12 +175,19 @@ public final class CheckCommand extends ServerCommand {
             session.answers().forEach(answer -> answer.id().ifPresent(id -> byId.put(id, answer)));
         }
 
-        /** Counts the replicas. Outside a cluster, this includes those that only the master reports, as in a managed service. */
+        /** Counts the replicas that live. Outside a cluster, this includes those that only the master reports, as in a managed service. */
         private int replicaCount(ClusterNode master) {
             NodeObservation answer = topology.has(Capability.BUS) ? null : byId.get(master.id());
             return Math.max(
-                    topology.replicasOf(master.id()).size(),
+                    (int) topology.replicasOf(master.id()).stream()
+                            .filter(replica -> !isDown(replica))
+                            .count(),
                     answer == null ? 0 : answer.info().platform().onlineReplicas());
+        }
+
+        /** A replica that only this program cannot reach still protects its master. Outside a cluster, the master tells how many are online. */
+        private boolean isDown(ClusterNode replica) {
+            return !byId.containsKey(replica.id()) && !(topology.has(Capability.BUS) && replica.isUsable());
         }
 
         void print(Console console) {
@@ -216,7 +223,8 @@ public final class CheckCommand extends ServerCommand {
         private void printReplicas(Console console, ClusterNode followed, String indent) {
             for (ClusterNode replica : topology.replicasOf(followed.id())) {
                 console.println(indent + "replica " + replica.name() + " ("
-                        + replica.id().shortForm() + "...)");
+                        + replica.id().shortForm() + "...)"
+                        + (byId.containsKey(replica.id()) ? "" : " does not answer"));
                 printReplicas(console, replica, indent + "  ");
             }
         }

@@ -22,6 +22,7 @@ import org.clusterarium.app.engine.storage.SettingsFile;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
@@ -47,6 +48,20 @@ class ClusterCommandTest {
     void useFoldersOfTheTest() {
         environment.put("CLUSTERARIUM_CONFIG_DIR", folder.toString());
         environment.put("CLUSTERARIUM_STATE_DIR", folder.resolve("state").toString());
+    }
+
+    @Test
+    void aDeadReplicaIsNotCounted() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-node-timeout", "1000")) {
+            String seed = cluster.server(0).address().hostAndPort();
+            cluster.server(3).kill();
+            Await.until(
+                    "the replica is flagged",
+                    () -> cluster.server(0).ask("CLUSTER", "NODES").contains("slave,fail "));
+
+            assertThat(execute("cluster", "check", seed)).as(err + "" + out).isEqualTo(4);
+            assertThat(out.toString()).doesNotContain("| 1 replica.").containsOnlyOnce("...) does not answer");
+        }
     }
 
     @Test

@@ -19,12 +19,14 @@ import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeLocations;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.ProviderReplicas;
 import org.clusterarium.model.observe.ReplicationAssembler;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -191,14 +193,31 @@ final class RemoteAssembler {
     }
 
     /** Why members do not answer. */
-    List<Trouble> troubles() {
+    List<Trouble> troubles(DeploymentSnapshot latest) {
+        Predicate<Trouble> isOfMember = ofMembers(latest);
         List<NodeAddress> others = nonMembers();
         Optional<String> expiry = certificateExpiry;
         return troubles.now().stream()
                 .filter(trouble -> !removed.isAt(trouble.node()))
+                .filter(isOfMember)
                 .filter(trouble -> others.stream().noneMatch(replica -> isAt(trouble, replica)))
                 .map(trouble -> expiry.isPresent() ? ClientCertificate.explain(trouble, tls, expiry) : trouble)
                 .toList();
+    }
+
+    /** A cluster that answers lists all its members, so another address that is silent is a removed node. It matters only if the user has typed it. */
+    private Predicate<Trouble> ofMembers(DeploymentSnapshot latest) {
+        if (!latest.topology().has(Capability.BUS)
+                || latest.topology().owners().stream().noneMatch(owner -> latest.answers(owner.id()))) {
+            return _ -> true;
+        }
+        Set<String> listed = latest.topology().nodes().stream()
+                .flatMap(node -> Stream.of(node.address(), known.reachable(node.id(), node.address())))
+                .map(NodeAddress::hostAndPort)
+                .collect(Collectors.toSet());
+        return trouble -> !trouble.kind().isUnreached()
+                || typedSeeds.contains(trouble.node())
+                || listed.contains(trouble.node().hostAndPort());
     }
 
     private boolean isAt(Trouble trouble, NodeAddress announced) {

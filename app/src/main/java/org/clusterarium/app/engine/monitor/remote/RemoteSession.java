@@ -332,7 +332,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
     @Override
     public List<Trouble> troubles() {
-        return assembler.troubles();
+        return assembler.troubles(latest());
     }
 
     @Override
