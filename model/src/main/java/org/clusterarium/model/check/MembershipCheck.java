@@ -212,6 +212,9 @@ public final class MembershipCheck {
         for (ClusterNode node : merged.nodes()) {
             List<NodeId> withoutHost = views.stream()
                     .filter(view -> !view.observer().equals(node.id())
+                            && merged.node(view.observer())
+                                    .filter(MembershipCheck::isNewcomer)
+                                    .isEmpty()
                             && view.topology()
                                     .node(node.id())
                                     .filter(seen -> seen.address().host().isEmpty()
@@ -220,7 +223,7 @@ public final class MembershipCheck {
                                     .isPresent())
                     .map(NodeView::observer)
                     .toList();
-            if (!withoutHost.isEmpty()) {
+            if (!withoutHost.isEmpty() && !isNewcomer(node)) {
                 findings.add(new MembershipFinding.NoRedirects(node.id(), withoutHost));
             }
         }
@@ -240,6 +243,7 @@ public final class MembershipCheck {
         List<Finding> findings = new ArrayList<>();
         List<NodeId> nameless = merged.nodes().stream()
                 .filter(node -> node.isUsable() && node.hostname().isEmpty() && prefersHostnames(observation))
+                .filter(node -> !isNewcomer(node))
                 .map(ClusterNode::id)
                 .toList();
         if (!nameless.isEmpty()) {
@@ -251,6 +255,11 @@ public final class MembershipCheck {
             }
         });
         return findings;
+    }
+
+    /** No client is sent to a master without slots. Its name needs a moment to spread after it has joined. */
+    private static boolean isNewcomer(ClusterNode node) {
+        return node.isMaster() && node.slots().isEmpty() && node.openSlots().isEmpty();
     }
 
     private static boolean prefersHostnames(ClusterObservation observation) {

@@ -85,6 +85,10 @@ public final class OutageCheck {
                 .filter(finding -> !said.contains(finding))
                 .filter(finding -> !(finding instanceof ReplicationFinding.SeveralMasters several
                         && contested().containsAll(several.masters())))
+                // one of two rivals must become a replica, so neither needs a new one yet
+                .filter(finding -> !(finding instanceof PlacementFinding.MasterWithoutReplica lone
+                        && !hasSlots()
+                        && contested().contains(lone.master())))
                 .forEach(all::add);
         return new ArrayList<>(all);
     }

@@ -179,7 +179,7 @@ public final class SentinelCheck {
                     .ifPresent(followed -> findings.add(new SentinelFinding.FollowsOutsider(
                             name, idOf(replica.instance()), AddressId.of(followed))));
             if (isOutOfReach(replica, opinions)) {
-                findings.add(new SentinelFinding.OutOfReach(name, idOf(replica.instance())));
+                findings.add(unreached(name, replica.instance(), master));
             }
         }
         if (!master.replicas().isEmpty() && hasNoPersistence(master.instance())) {
@@ -223,6 +223,23 @@ public final class SentinelCheck {
                 && servers.filter(
                                 seen -> isReplicatingAt(seen, replica.instance().address()))
                         .isPresent();
+    }
+
+    /** The address is not to blame if Sentinels have reached the replica there, or if it has missed a failover together with its old master. */
+    private Finding unreached(String name, InstanceReport replica, MasterReport master) {
+        boolean followsOldMaster = servers.flatMap(
+                        seen -> MergedView.of(seen.views()).node(idOf(replica)))
+                .flatMap(ClusterNode::masterId)
+                .filter(followed -> master.replicas().stream()
+                        .anyMatch(other -> idOf(other.instance()).equals(followed)))
+                .isPresent();
+        return followsOldMaster || reports.haveReached(replica.address())
+                ? new MembershipFinding.NodeSuspected(
+                        idOf(replica),
+                        reports.reportingDown(replica.address()).stream()
+                                .map(SentinelReport::key)
+                                .toList())
+                : new SentinelFinding.OutOfReach(name, idOf(replica));
     }
 
     /** Whether a polled server that has or announces this address reports its master link as up. */

@@ -97,6 +97,9 @@ public final class SnapshotCheck {
                 witnesses.add(other.id());
             }
         }
+        if (now.sentinels().reach(silent.address())) {
+            return witnesses;
+        }
         if (witnesses.isEmpty()) {
             now.sentinels().reportingDown(silent.address()).forEach(sentinel -> witnesses.add(sentinel.key()));
         }

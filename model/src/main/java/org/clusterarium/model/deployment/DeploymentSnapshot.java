@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.availability.Cause;
 import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.availability.Tolerances;
@@ -240,7 +241,7 @@ public record DeploymentSnapshot(
         return status != null
                 && status.reachable()
                 && !saysClusterDown(node)
-                && WriteObstacle.PROVEN.stream().noneMatch(status.obstacles()::contains);
+                && status.causes().stream().noneMatch(Cause::stopsWrites);
     }
 
     /** The slots that some nodes leave with a failed master, although a replica has replaced it. The replica had not heard of them, but may have their keys. */

@@ -1,15 +1,26 @@
 package org.clusterarium.model.plan;
 
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.Function;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 
 /** Chooses the master that stays after a split brain, where no Sentinel names one. */
 public final class RivalMasters {
     private RivalMasters() {}
+
+    /** Puts the servers first that Sentinels watch under the same name as this one. Any other master would replace its data. */
+    public static Comparator<NodeId> sameDataFirst(ClusterTopology topology, SentinelReports sentinels, NodeId server) {
+        Function<NodeId, Optional<String>> name =
+                id -> topology.node(id).map(ClusterNode::address).flatMap(sentinels::nameOf);
+        Optional<String> own = name.apply(server);
+        return Comparator.comparing(other -> !name.apply(other).equals(own));
+    }
 
     /**
      * Puts the master first that clients are sent to: by their commands, then by their connections. Without clients, the successor of a failover comes first.

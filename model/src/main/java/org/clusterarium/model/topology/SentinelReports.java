@@ -365,6 +365,26 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .filter(present -> present.configEpoch() <= stale.configEpoch());
     }
 
+    /** Whether a Sentinel that answers has a connection to the server, and gets replies. */
+    public boolean reach(NodeAddress server) {
+        return listed(server)
+                .anyMatch(one -> one.isUsable() && !one.id().isEmpty() && !one.isOverdue() && !one.isSilent());
+    }
+
+    /** Whether a Sentinel that answers has learned the run id of the server at this address. */
+    public boolean haveReached(NodeAddress server) {
+        return listed(server).anyMatch(one -> !one.id().isEmpty());
+    }
+
+    private Stream<InstanceReport> listed(NodeAddress server) {
+        return all.stream()
+                .filter(SentinelReport::answers)
+                .flatMap(sentinel -> sentinel.masters().stream())
+                .flatMap(master -> Stream.concat(
+                        Stream.of(master.instance()), master.replicas().stream().map(ReplicaReport::instance)))
+                .filter(one -> one.address().hostAndPort().equals(server.hostAndPort()));
+    }
+
     /** The Sentinels that answer and say that the server is down. */
     public List<SentinelReport> reportingDown(NodeAddress server) {
         return all.stream()

@@ -232,6 +232,31 @@ class OddStatesTest {
     }
 
     @Test
+    void noClientIsSentToANewcomerWithoutAName() {
+        ClusterTopology grown = Clusters.fresh(3, 1, 0);
+        NodeId newcomer = grown.masters().stream()
+                .filter(master -> master.slots().isEmpty())
+                .findFirst()
+                .orElseThrow()
+                .id();
+        ClusterTopology nameless =
+                Clusters.change(grown, newcomer, node -> node.at(new NodeAddress("", 7_003, 17_003)));
+        List<NodeView> views = new ArrayList<>(views(grown, Set.of()));
+        views.set(0, new NodeView(id(0), nameless));
+        ClusterObservation observation = new ClusterObservation(
+                views,
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(id(0), Map.of("cluster-preferred-endpoint-type", "hostname")));
+
+        assertThat(check(views)).noneMatch(finding -> finding.state() == Health.HealthState.OUTAGE);
+        assertThat(MembershipCheck.addresses(observation, grown))
+                .containsExactly(new MembershipFinding.HostnamesMissing(
+                        grown.owners().stream().map(ClusterNode::id).toList()));
+    }
+
+    @Test
     void clientsThatAreSentToHostNamesNeedThem() {
         assertThat(ofFirstMaster("role:master\r\n", Map.of("cluster-preferred-endpoint-type", "hostname")))
                 .containsExactly(new MembershipFinding.HostnamesMissing(

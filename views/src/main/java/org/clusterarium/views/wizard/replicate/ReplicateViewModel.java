@@ -46,6 +46,11 @@ public final class ReplicateViewModel extends WizardRequest {
     private void offerMasters(WizardSubject surveyed) {
         Optional<NodeId> followed = node.chosen().flatMap(NodeOption::masterId);
         Optional<NodeId> itself = node.chosen().map(NodeOption::id);
+        Comparator<NodeId> ownFirst = itself.map(id -> RivalMasters.sameDataFirst(
+                        surveyed.picture().topology(),
+                        surveyed.picture().watching().reports(),
+                        id))
+                .orElse((_, _) -> 0);
         Comparator<NodeOption> order = surveyed.picture().topology().has(Capability.SHARDS)
                 ? (_, _) -> 0
                 : Comparator.comparing(
@@ -53,7 +58,7 @@ public final class ReplicateViewModel extends WizardRequest {
                         RivalMasters.keptFirst(surveyed.picture().topology(), surveyed.picture()::factsOf));
         master.offer(surveyed.followableMasters().stream()
                 .filter(any -> !followed.equals(Optional.of(any.id())) && !itself.equals(Optional.of(any.id())))
-                .sorted(order)
+                .sorted(Comparator.comparing(NodeOption::id, ownFirst).thenComparing(order))
                 .toList());
     }
 
