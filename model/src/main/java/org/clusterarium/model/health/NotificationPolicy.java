@@ -59,7 +59,7 @@ public final class NotificationPolicy {
             } else if ((incident.isResolved() || hasSettled && !mayGoOn(key, now)) && announced.containsKey(key)) {
                 // the present state decides if the end was not seen, for example because the computer slept
                 forget(key);
-                due.add(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident));
+                due.add(Notification.recovered(now, incident));
             }
         }
         return due;
@@ -87,7 +87,7 @@ public final class NotificationPolicy {
             return Optional.of(new Notification(Notification.Kind.WORSE, now.name(), worse.get(), incident));
         }
         return hasOutageEnded(key, incident, now) && cleared.add(key)
-                ? Optional.of(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident))
+                ? Optional.of(Notification.recovered(now, incident))
                 : Optional.empty();
     }
 

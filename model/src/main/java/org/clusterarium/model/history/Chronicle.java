@@ -28,6 +28,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     /** An operation that ended this long before an incident may be its cause. */
     private static final long SHORTLY_BEFORE_MICROS = 10 * Period.MINUTE;
 
+    /** The start of an incident is known within this time, so a change that ended earlier was over by then. */
+    private static final long OVER_MICROS = 3_000_000;
+
     /** Polls see the effects of an operation a little later. */
     private static final long POLL_LAG_MICROS = 10_000_000;
 
@@ -330,8 +333,14 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         Stream<IncidentFact> near = operations.stream()
                 .filter(operation -> operation.toMicros() >= incident.startMicros() - SHORTLY_BEFORE_MICROS
                         && operation.fromMicros() <= last + EARLY_START_MICROS)
-                .map(operation -> new IncidentFact.OwnChange(
-                        shownMicros(operation, incident), operation.kind(), operation.setting(), operation.slots()));
+                .map(operation -> operation.isDone() && operation.toMicros() < incident.startMicros() - OVER_MICROS
+                        ? new IncidentFact.OwnChangeDone(
+                                operation.toMicros(), operation.kind(), operation.setting(), operation.slots())
+                        : new IncidentFact.OwnChange(
+                                shownMicros(operation, incident),
+                                operation.kind(),
+                                operation.setting(),
+                                operation.slots()));
         List<IncidentFact> facts = Stream.concat(near, incident.facts().stream())
                 .sorted(Comparator.comparingLong(IncidentFact::timeMicros))
                 .toList();

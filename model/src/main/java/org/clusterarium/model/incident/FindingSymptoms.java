@@ -73,6 +73,9 @@ final class FindingSymptoms {
 
     /** When a slot was last seen to move; far in the past if never. */
     private long lastMoveMicros = Long.MIN_VALUE / 2;
+    /** How long the present reshard may take for a slot. */
+    private long reshardMicros = RESHARD_MICROS;
+
     /** When a replica was last seen to become a master; far in the past if never. */
     private long lastPromotionMicros = Long.MIN_VALUE / 2;
     /** Whether an operation has run since the start. What it leaves behind is new, even during the warm-up. */
@@ -110,6 +113,7 @@ final class FindingSymptoms {
      */
     void note(Health health, boolean hasLoss, boolean isOperating, long nowMicros, long changeMicros) {
         Map<Kind, Finding> found = kinds(health);
+        endIfSlotHasClosed(health, changeMicros);
         found.values().removeIf(finding -> isStepOfReshard(finding, nowMicros) || isRunningOperation(finding));
         lastFound = found;
         wasProvided |= health.isProvided();
@@ -153,6 +157,22 @@ final class FindingSymptoms {
                 }
             }
         });
+    }
+
+    /** The next open slot of a slow reshard does not continue the symptom of the last one. It may take twice as long before it is news. */
+    private void endIfSlotHasClosed(Health health, long changeMicros) {
+        Kind kind = new Kind(SlotFinding.SlotOpen.class, Optional.empty());
+        Symptom symptom = symptoms.get(kind);
+        if (symptom != null
+                && symptom.lasts()
+                && lastMoveMicros > symptom.sinceMicros()
+                && symptom.facts()
+                        .noneMatch(fact -> fact instanceof IncidentFact.NewFinding open
+                                && health.findings().contains(open.finding()))) {
+            symptom.end(changeMicros);
+            symptoms.remove(kind);
+            reshardMicros = 2 * (reshardMicros + changeMicros - symptom.sinceMicros());
+        }
     }
 
     private static boolean isRunningOperation(Finding finding) {
@@ -222,12 +242,13 @@ final class FindingSymptoms {
     }
 
     void noteSlotMove(long nowMicros) {
+        reshardMicros = nowMicros - lastMoveMicros < reshardMicros ? reshardMicros : RESHARD_MICROS;
         lastMoveMicros = nowMicros;
     }
 
     /** Whether a risk only shows that slots are moving, also by another tool: one is open, or answers of different moments name different owners. */
     private boolean isStepOfReshard(Finding finding, long nowMicros) {
-        return nowMicros - lastMoveMicros < RESHARD_MICROS
+        return nowMicros - lastMoveMicros < reshardMicros
                 && finding instanceof SlotFinding
                 && finding.state() == HealthState.AT_RISK
                 && Optional.ofNullable(symptoms.get(Kind.of(finding)))

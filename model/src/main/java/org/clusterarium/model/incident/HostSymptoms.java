@@ -4,8 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -39,7 +41,8 @@ final class HostSymptoms {
         List<HostStatus> hit = poll.hosts().size() < 2
                 ? List.of()
                 : poll.hosts().stream()
-                        .filter(host -> host.nodes().stream().anyMatch(failed::contains))
+                        .filter(host ->
+                                host.nodes().stream().anyMatch(failed::contains) || hasPartedSentinel(host, poll))
                         .toList();
         Symptom.endWhere(
                 symptoms,
@@ -53,11 +56,10 @@ final class HostSymptoms {
                         .map(Symptom::sinceMicros)
                         .sorted()
                         .toList();
-                cause(host, starts, poll).ifPresent(fact -> {
+                long since = starts.isEmpty() ? changeMicros : starts.getFirst();
+                cause(host, starts, since, poll).ifPresent(fact -> {
                     symptoms.put(
-                            name,
-                            Symptom.of(fact.timeMicros(), HealthState.HEALTHY, _ -> fact)
-                                    .confirm());
+                            name, Symptom.of(since, HealthState.HEALTHY, fact).confirm());
                     report.accept(symptoms.get(name));
                 });
             }
@@ -65,31 +67,57 @@ final class HostSymptoms {
     }
 
     /** One silent process says nothing about its host. */
-    private static Optional<IncidentFact> cause(HostStatus host, List<Long> starts, DeploymentSnapshot poll) {
+    private static Optional<Function<OptionalLong, IncidentFact>> cause(
+            HostStatus host, List<Long> starts, long since, DeploymentSnapshot poll) {
         List<SentinelReport> sentinels = poll.sentinels().all().stream()
                 .filter(one -> host.has(one.address()))
                 .toList();
-        boolean isDown = starts.size() == host.nodes().size()
+        boolean isDown = !starts.isEmpty()
+                && starts.size() == host.nodes().size()
                 && starts.size() + sentinels.size() > 1
                 && starts.getLast() - starts.getFirst() <= TOGETHER_MICROS
                 && host.nodes().stream().noneMatch(poll::answers)
                 && sentinels.stream().noneMatch(SentinelReport::answers);
         if (isDown) {
             return Optional.of(
-                    new IncidentFact.HostDown(starts.getFirst(), host.host().name(), host.nodes()));
+                    until -> new IncidentFact.HostDown(since, host.host().name(), host.nodes(), until));
         }
         boolean isCutOff = host.nodes().stream().allMatch(poll::answers)
-                && Stream.concat(
-                                host.nodes().stream().flatMap(node -> lostByServer(node, poll)),
-                                sentinels.stream().flatMap(sentinel -> lostBySentinel(sentinel, poll)))
-                        .anyMatch(other -> poll.answers(other) && !host.nodes().contains(other));
+                && (hasPartedSentinel(host, poll)
+                        || Stream.concat(
+                                        host.nodes().stream().flatMap(node -> lostByServer(node, poll)),
+                                        sentinels.stream().flatMap(sentinel -> lostBySentinel(sentinel, poll)))
+                                .anyMatch(other ->
+                                        poll.answers(other) && !host.nodes().contains(other)));
         return isCutOff
-                ? Optional.of(new IncidentFact.HostCutOff(
-                        starts.getFirst(),
-                        host.host().name(),
-                        host.nodes(),
-                        poll.topology().has(Capability.BUS)))
+                ? Optional.of(until -> new IncidentFact.HostCutOff(
+                        since, host.host().name(), host.nodes(), poll.topology().has(Capability.BUS), until))
                 : Optional.empty();
+    }
+
+    /**
+     * Whether a Sentinel of the host and at least two others have lost each other. That shows the cut before a failover does, after which the Sentinels start the
+     * timeout of the old master again.
+     */
+    private static boolean hasPartedSentinel(HostStatus host, DeploymentSnapshot poll) {
+        List<SentinelReport> answering =
+                poll.sentinels().all().stream().filter(SentinelReport::answers).toList();
+        List<SentinelReport> outside =
+                answering.stream().filter(one -> !host.has(one.address())).toList();
+        return outside.size() > 1
+                && answering.stream()
+                        .filter(one -> host.has(one.address()))
+                        .anyMatch(
+                                own -> outside.stream().allMatch(other -> hasLost(own, other) && hasLost(other, own)));
+    }
+
+    private static boolean hasLost(SentinelReport sentinel, SentinelReport peer) {
+        return sentinel.masters().stream()
+                .flatMap(master -> master.sentinels().stream())
+                .anyMatch(seen ->
+                        seen.address().hostAndPort().equals(peer.address().hostAndPort())
+                                && seen.isLost()
+                                && !seen.isRefusing());
     }
 
     private static Stream<NodeId> lostByServer(NodeId server, DeploymentSnapshot poll) {

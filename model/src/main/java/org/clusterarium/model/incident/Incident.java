@@ -100,11 +100,10 @@ public record Incident(
         return facts.stream().anyMatch(IncidentFact.KeysLost.class::isInstance);
     }
 
-    /** The first time that two masters took writes for the same data, for longer than a planned failover takes. The writes of one of them are lost when it steps down. */
+    /** The first time that two masters took writes for the same data. The writes of one of them are lost when it steps down. */
     public Optional<IncidentFact> splitBrain() {
         return first(fact -> fact instanceof IncidentFact.NewFinding found
-                && found.finding() instanceof ReplicationFinding.SplitMasters
-                && found.untilMicros().orElse(Long.MAX_VALUE) - found.timeMicros() > MAX_HANDOVER_MICROS);
+                && found.finding() instanceof ReplicationFinding.SplitMasters);
     }
 
     /** Whether its only outage began and ended in a gap of the polls, so that its length is unknown. */
@@ -396,6 +395,7 @@ public record Incident(
             case SlotFinding.SlotsWithoutOwner slots -> true;
             case SlotFinding.ClusterDown down -> true;
             case SlotFinding.MigrationTargetLost move -> true;
+            case ServiceFinding.AclRefusesReads _ -> false;
             default -> finding.state() == HealthState.OUTAGE && finding.area() == Area.SERVICE;
         };
     }

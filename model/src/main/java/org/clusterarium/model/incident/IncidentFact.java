@@ -50,17 +50,20 @@ public sealed interface IncidentFact {
     record WritesMayBeLost(long timeMicros, Optional<NodeId> master, OptionalLong afterMicros) implements LossAnswer {}
 
     /** The common cause of the failures on one host. */
-    sealed interface OfHost extends IncidentFact {
+    sealed interface OfHost extends Lasting {
         String host();
+
+        List<NodeId> servers();
     }
 
     /** All servers and Sentinels of a host stopped answering together, and others have lost them too. */
     @WireName("HostDown")
-    record HostDown(long timeMicros, String host, List<NodeId> servers) implements OfHost {}
+    record HostDown(long timeMicros, String host, List<NodeId> servers, OptionalLong untilMicros) implements OfHost {}
 
     /** The servers of a host answered this program, but they and the others had lost each other. */
     @WireName("HostCutOff")
-    record HostCutOff(long timeMicros, String host, List<NodeId> servers, boolean isInCluster) implements OfHost {}
+    record HostCutOff(long timeMicros, String host, List<NodeId> servers, boolean isInCluster, OptionalLong untilMicros)
+            implements OfHost {}
 
     /** The start or end of an outage that is dated to this moment can lie anywhere in this span. */
     @WireName("Imprecise")
@@ -140,6 +143,10 @@ public sealed interface IncidentFact {
      */
     @WireName("OwnChange")
     record OwnChange(long timeMicros, PlanKind kind, String setting, int slots) implements IncidentFact {}
+
+    /** As {@link OwnChange}, for an operation that was completed before the incident began. The time is that of its end. */
+    @WireName("OwnChangeDone")
+    record OwnChangeDone(long timeMicros, PlanKind kind, String setting, int slots) implements IncidentFact {}
 
     /** The program stopped watching before the incident was over. */
     @WireName("NotWatched")

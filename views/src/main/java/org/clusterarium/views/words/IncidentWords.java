@@ -18,7 +18,6 @@ import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
-import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
@@ -40,6 +39,7 @@ public final class IncidentWords {
     private final Messages texts;
 
     private final Quantities quantities;
+    private final ChangeSentences changes;
     private final ZoneId zone;
 
     /**
@@ -55,6 +55,7 @@ public final class IncidentWords {
         texts = Messages.of(IncidentWords.class, "Incident", language);
 
         quantities = new Quantities(language);
+        changes = new ChangeSentences(texts);
         this.zone = zone;
     }
 
@@ -74,23 +75,24 @@ public final class IncidentWords {
         long sentences = Math.max(MAX_SUMMARY_SENTENCES, 2 * Math.min(refusals, MAX_LISTED));
         long from = summaryStartMicros(incident);
         Optional<IncidentFact> change = incident.facts().reversed().stream()
-                .filter(fact ->
-                        fact instanceof IncidentFact.OwnChange && fact.timeMicros() <= incident.headlineMicros())
+                .filter(fact -> isOwnChange(fact) && fact.timeMicros() <= incident.headlineMicros())
                 .findFirst();
         List<IncidentFact> first = incident.facts().stream()
                 .filter(fact -> !(fact instanceof IncidentFact.KeysLost || fact instanceof IncidentFact.LossAnswer))
                 .filter(fact -> !(fact instanceof IncidentFact.OfHost || fact instanceof IncidentFact.Imprecise))
+                .filter(fact -> !isPartOfHostCause(fact, incident))
                 // a return just before the outage belongs to an earlier failure
                 .filter(fact -> !(fact instanceof IncidentFact.Returned && isJustBeforeOutage(fact, incident)))
                 // skip the facts from before the outage, and keep only the user's last change before it
-                .filter(fact -> fact instanceof IncidentFact.OwnChange
-                        ? change.equals(Optional.of(fact))
+                .filter(fact -> isOwnChange(fact)
+                        ? change.equals(Optional.of(fact)) && !isLongBefore(fact, incident)
                         : fact.timeMicros() >= from)
                 // refused writes come first, and only a long "cluster down" follows them
                 .filter(fact -> !(refusals > 0 && fact instanceof IncidentFact.ClusterDown))
                 .filter(fact -> refusals < 2 || !isMinorBesideFailedMasters(fact))
                 .limit(sentences
-                        + change.stream().count()
+                        + change.filter(fact -> !isLongBefore(fact, incident)).stream()
+                                .count()
                         + incident.facts().stream()
                                 .filter(fact -> fact instanceof IncidentFact.Gap
                                         || isJustBeforeOutage(fact, incident)
@@ -116,9 +118,30 @@ public final class IncidentWords {
                                 .flatMap(Function.identity())
                                 .map(fact -> sentence(incident, fact)),
                         outages(incident).stream(),
+                        change
+                                .filter(fact -> isLongBefore(fact, incident))
+                                .map(fact -> sentence(incident, fact))
+                                .stream(),
                         lossAnswers(incident))
                 .flatMap(Function.identity())
                 .collect(Collectors.joining(texts.get("between")));
+    }
+
+    private static boolean isPartOfHostCause(IncidentFact fact, Incident incident) {
+        return fact instanceof IncidentFact.CutOff cut
+                && incident.facts().stream()
+                        .anyMatch(cause -> cause instanceof IncidentFact.OfHost host
+                                && host.servers().contains(cut.node()));
+    }
+
+    /** Whether a change of the user was over, or had run for a while, when the incident began. It must not read as the cause. */
+    private static boolean isLongBefore(IncidentFact fact, Incident incident) {
+        return fact instanceof IncidentFact.OwnChangeDone
+                || fact instanceof IncidentFact.OwnChange && incident.startMicros() - fact.timeMicros() > RECENT_MICROS;
+    }
+
+    private static boolean isOwnChange(IncidentFact fact) {
+        return fact instanceof IncidentFact.OwnChange || fact instanceof IncidentFact.OwnChangeDone;
     }
 
     private Stream<String> lossAnswers(Incident incident) {
@@ -249,55 +272,16 @@ public final class IncidentWords {
     /** Whether a fact leads up to the outage. It must not take the place of the outage in a summary. */
     private static boolean isJustBeforeOutage(IncidentFact fact, Incident incident) {
         long before = incident.headlineMicros() - fact.timeMicros();
-        return before > 0
-                && before <= EXACT_MICROS
-                && !(fact instanceof IncidentFact.OwnChange || fact instanceof IncidentFact.LossAnswer);
+        return before > 0 && before <= EXACT_MICROS && !(isOwnChange(fact) || fact instanceof IncidentFact.LossAnswer);
     }
 
     /** A change as a sentence. It names the period in which the change happened, unless that is only seconds long. */
     public String change(Change change) {
-        String what = switch (change) {
-            case Change.Operated c ->
-                texts.get(c.isDone() ? "own.done" : "own.open", operation(c.kind(), c.setting(), c.slots()));
-            case Change.MasterReplaced c ->
-                texts.get(
-                        "change.master", c.successor().hostAndPort(), c.former().hostAndPort());
-            case Change.ReplicaMoved c ->
-                texts.get(
-                        "change.replica",
-                        c.replica().hostAndPort(),
-                        c.master().hostAndPort(),
-                        c.former().hostAndPort());
-            case Change.NodeAdded c -> texts.get("change.added", c.node().hostAndPort());
-            case Change.NodeRemoved c -> texts.get("change.removed", c.node().hostAndPort());
-            case Change.NodesReturned c ->
-                texts.get(
-                        "change.returned",
-                        c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")),
-                        c.nodes().size());
-            case Change.NodesSilent c ->
-                texts.get(
-                        "change.silent",
-                        c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
-            case Change.NodesMissing c ->
-                texts.get(
-                        "change.missing",
-                        c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
-            case Change.ShardEmptied c -> texts.get("change.emptied", c.master().hostAndPort(), c.keys(), c.keysLeft());
-            case Change.SlotsMoved c -> texts.get("change.slots", c.slots().size());
-        };
+        String what = changes.sentence(change);
         boolean isExact = change instanceof Change.Operated || change.toMicros() - change.fromMicros() <= EXACT_MICROS;
         return isExact
                 ? what
                 : texts.get("change.between", what, dateAndTime(change.fromMicros()), dateAndTime(change.toMicros()));
-    }
-
-    private String operation(PlanKind kind, String setting, int slots) {
-        String name = new PlanWords(texts.locale(), NodeId::shortForm).kind(kind);
-        if (!setting.isEmpty()) {
-            return texts.get("own.detail", name, setting);
-        }
-        return slots == 0 ? name : texts.get("own.detail", name, texts.get("own.slots", slots));
     }
 
     /** The title of a notification, such as "orders has an outage." */
@@ -310,7 +294,11 @@ public final class IncidentWords {
                         ? "OUTAGE.now"
                         : notification.state().name();
         };
-        return texts.get("title." + key, notification.deployment(), state(notification.state()));
+        String risk = notification
+                .risk()
+                .map(new FindingWords(texts.locale(), names(notification.incident()), MAX_LISTED)::what)
+                .orElseGet(() -> state(notification.state()));
+        return texts.get("title." + key, notification.deployment(), state(notification.state()), risk);
     }
 
     private static String recoveryKey(Incident incident, HealthState state) {
@@ -378,11 +366,14 @@ public final class IncidentWords {
         return quantities.duration(micros / MICROS_PER_MILLI);
     }
 
+    private static Function<NodeId, String> names(Incident incident) {
+        return id -> Optional.ofNullable(incident.addresses().get(id))
+                .map(NodeAddress::hostAndPort)
+                .orElseGet(id::shortForm);
+    }
+
     private String sentence(Incident incident, IncidentFact fact) {
-        Function<NodeId, String> name =
-                id -> Optional.ofNullable(incident.addresses().get(id))
-                        .map(NodeAddress::hostAndPort)
-                        .orElseGet(id::shortForm);
+        Function<NodeId, String> name = names(incident);
         return switch (fact) {
             case IncidentFact.MasterFailed f
             when incident.hangMicros(f).isPresent() ->
@@ -395,9 +386,9 @@ public final class IncidentWords {
                 texts.get(incident.provesFailure(f) ? "masterFailed" : "masterSilent", name.apply(f.master()));
             case IncidentFact.ReplicaFailed f -> texts.get("replicaFailed", name.apply(f.replica()));
             case IncidentFact.CutOff f -> texts.get("cutOff", name.apply(f.node()));
-            case IncidentFact.HostDown f -> texts.get("hostDown" + tense(incident, f.servers()), f.host());
+            case IncidentFact.HostDown f -> texts.get("hostDown" + tense(incident, f), f.host());
             case IncidentFact.HostCutOff f ->
-                texts.get((f.isInCluster() ? "cutOffCluster" : "cutOffHosts") + tense(incident, f.servers()), f.host());
+                texts.get((f.isInCluster() ? "cutOffCluster" : "cutOffHosts") + tense(incident, f), f.host());
             case IncidentFact.Imprecise f ->
                 texts.get("imprecise", timeNear(f, f.earliestMicros()), timeNear(f, f.latestMicros()));
             case IncidentFact.TookOver f -> texts.get("tookOver", name.apply(f.replica()));
@@ -405,13 +396,13 @@ public final class IncidentWords {
             case IncidentFact.LossAnswer f -> lossAnswer(f, name);
             case IncidentFact.Restarted f -> texts.get("restarted", name.apply(f.master()));
             case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
-            case IncidentFact.OwnChange f
-            when incident.startMicros() - f.timeMicros() > RECENT_MICROS ->
+            case IncidentFact.OwnChange f ->
                 texts.get(
-                        "own.earlier",
-                        operation(f.kind(), f.setting(), f.slots()),
-                        duration(incident.startMicros() - f.timeMicros()));
-            case IncidentFact.OwnChange f -> texts.get("own.began", operation(f.kind(), f.setting(), f.slots()));
+                        isLongBefore(f, incident) ? "own.earlier" : "own.began",
+                        changes.operation(f.kind(), f.setting(), f.slots()),
+                        timeBefore(f, incident));
+            case IncidentFact.OwnChangeDone f ->
+                texts.get("own.over", changes.operation(f.kind(), f.setting(), f.slots()), timeBefore(f, incident));
             case IncidentFact.Gap f when f.hasUnknownStart() -> texts.get("gap.first");
             case IncidentFact.Gap f -> texts.get("gap", dateAndTime(f.fromMicros()), dateAndTime(f.timeMicros()));
             case IncidentFact.NotWatched f -> texts.get("notWatched");
@@ -425,6 +416,10 @@ public final class IncidentWords {
             case IncidentFact.NewFinding f ->
                 span("found", incident, f, new FindingWords(texts.locale(), name, MAX_LISTED).what(f.finding()));
         };
+    }
+
+    private String timeBefore(IncidentFact fact, Incident incident) {
+        return duration(Math.max(0, incident.startMicros() - fact.timeMicros()));
     }
 
     private String lossAnswer(IncidentFact.LossAnswer answer, Function<NodeId, String> name) {
@@ -457,10 +452,8 @@ public final class IncidentWords {
                 : dateAndTime(micros);
     }
 
-    private static String tense(Incident incident, List<NodeId> servers) {
-        return incident.endMicros().isEmpty() && servers.stream().anyMatch(incident.absentServers()::contains)
-                ? ".now"
-                : ".over";
+    private static String tense(Incident incident, IncidentFact.OfHost cause) {
+        return incident.endMicros().isEmpty() && cause.untilMicros().isEmpty() ? ".now" : ".over";
     }
 
     /** The sentence for a lasting fact, with its duration and end if it is over. The end is unknown if the incident was not watched to its end. */

@@ -502,6 +502,22 @@ class ChronicleTest {
     }
 
     @Test
+    void aChangeThatWasOverBeforeAnIncidentDoesNotReadAsItsCause() throws IOException {
+        operations.add(new Change.Operated(START - 25_000_000, START - 19_000_000, PlanKind.RESHARD, true, "", 3));
+        store.put(
+                "shop",
+                incident(
+                        START + MINUTE,
+                        HealthState.OUTAGE,
+                        new IncidentFact.WritesRefused(START, 0, OptionalLong.of(START + 8_000_000))));
+
+        assertThat(new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC)
+                        .summary(read().incidents().getFirst()))
+                .isEqualTo(
+                        "Clients could not write for 8.0 s. 19 s before this incident, you completed a change: Move slots (3 slots).");
+    }
+
+    @Test
     void aFailoverByAnotherClientIsListedAlthoughAnOperationHasJustEnded() throws IOException {
         long second = 1_000_000;
         store.put("shop", state(START, FIRST, SECOND));
