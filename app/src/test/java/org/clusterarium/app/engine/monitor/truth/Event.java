@@ -59,7 +59,7 @@ record Event(long atMillis, What what, Who who, long forMillis, int amount) {
         /** Makes a replica a master without asking anybody. Without cluster or Sentinels, the others follow it at the end. */
         PROMOTE(Group.SETTING, 0),
 
-        /** Moves as many slots as the amount says, one by one, from the shard to a master that has joined, or else to the next shard. */
+        /** Moves as many slots as the amount says, one by one, from the shard to a master that has joined, or else to the next shard. With a duration, each slot stays open that long. */
         RESHARD(Group.OPERATION, 3),
         /** A planned failover to a replica. Sentinels force it, unless they are Valkey's and the amount is 1. */
         FAILOVER(Group.OPERATION, 1),

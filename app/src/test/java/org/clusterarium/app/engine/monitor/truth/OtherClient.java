@@ -179,12 +179,12 @@ final class OtherClient {
     }
 
     /** Moves the slots one by one as redis-cli does, but begins a slot again after any failure. */
-    void reshard(List<SlotClass> slots) {
+    void reshard(List<SlotClass> slots, long openMicros) {
         if (slots.isEmpty()) {
             return;
         }
         SlotClass slot = slots.getFirst();
-        Runnable again = () -> simulation.after(RETRY_MICROS, () -> reshard(slots));
+        Runnable again = () -> simulation.after(RETRY_MICROS, () -> reshard(slots, openMicros));
         Optional<SimulatedNode> from = slot.master();
         Optional<SimulatedNode> to = newcomers.stream()
                 .findFirst()
@@ -200,7 +200,7 @@ final class OtherClient {
             site.members().stream()
                     .filter(member -> !member.equals(target) && isMaster(member))
                     .forEach(member -> once(member, setSlot + " NODE " + id(target)));
-            reshard(slots.subList(1, slots.size()));
+            reshard(slots.subList(1, slots.size()), openMicros);
         });
         if (source.equals(target)) {
             close.run();
@@ -214,7 +214,9 @@ final class OtherClient {
                         source,
                         setSlot + " MIGRATING " + id(target),
                         again,
-                        () -> simulation.after(OPEN_SLOT_MICROS, () -> moveKeys(slot, source, target, again, close))));
+                        () -> simulation.after(
+                                Math.max(OPEN_SLOT_MICROS, openMicros),
+                                () -> moveKeys(slot, source, target, again, close))));
     }
 
     private void moveKeys(SlotClass slot, SimulatedNode source, SimulatedNode target, Runnable failed, Runnable done) {

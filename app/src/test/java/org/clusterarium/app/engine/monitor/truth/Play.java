@@ -19,9 +19,7 @@ record Play(WatchedWorld watched, List<DeploymentSnapshot> snapshots, List<Keys>
         World world = new World(script);
         NavigableMap<Long, DeploymentSnapshot> snapshots = new TreeMap<>();
         try (WatchedWorld watched = new WatchedWorld(world)) {
-            for (long micros = COPY_MICROS;
-                    micros <= World.EVENTS_MICROS + World.HEALED_MICROS;
-                    micros += COPY_MICROS) {
+            for (long micros = COPY_MICROS; micros <= script.playMicros(); micros += COPY_MICROS) {
                 world.simulation().after(micros, () -> copy(watched, snapshots));
             }
             world.play(watched);

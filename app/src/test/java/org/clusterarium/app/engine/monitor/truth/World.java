@@ -28,10 +28,20 @@ final class World {
      *
      * @param seed for the randomness of nodes and network
      * @param isHidden whether nobody looks at the observer's window
+     * @param playMicros how long the play lasts
      */
-    record Script(long seed, Shape shape, boolean isHidden, boolean hasWriter, List<Event> events) {
+    record Script(long seed, Shape shape, boolean isHidden, boolean hasWriter, List<Event> events, long playMicros) {
         Script {
             events = List.copyOf(events);
+        }
+
+        Script(long seed, Shape shape, boolean isHidden, boolean hasWriter, List<Event> events) {
+            this(seed, shape, isHidden, hasWriter, events, EVENTS_MICROS + HEALED_MICROS);
+        }
+
+        /** Ends the play early. An event that has not ended by then is not healed. */
+        Script endingAt(int seconds) {
+            return new Script(seed, shape, isHidden, hasWriter, events, seconds * 1_000_000L);
         }
 
         /** A script by hand: shown, and with a writer. */
@@ -40,17 +50,17 @@ final class World {
         }
 
         Script hidden() {
-            return new Script(seed, shape, true, hasWriter, events);
+            return new Script(seed, shape, true, hasWriter, events, playMicros);
         }
 
         Script withWriter(boolean writes) {
-            return new Script(seed, shape, isHidden, writes, events);
+            return new Script(seed, shape, isHidden, writes, events, playMicros);
         }
 
         Script without(int index) {
             List<Event> rest = new ArrayList<>(events);
             rest.remove(index);
-            return new Script(seed, shape, isHidden, hasWriter, rest);
+            return new Script(seed, shape, isHidden, hasWriter, rest, playMicros);
         }
 
         /** A late start is one of them. */
@@ -171,7 +181,7 @@ final class World {
         return disturbances.stream().anyMatch(span -> span.fromMicros() <= toMicros && fromMicros <= span.toMicros());
     }
 
-    /** Plays two minutes of events, heals everything, and plays one more. */
+    /** Plays two minutes of events, heals everything, and plays one more, unless the script ends earlier. */
     void play(Observer observer) {
         Simulation simulation = simulation();
         startMicros = simulation.nowMicros();
@@ -196,7 +206,7 @@ final class World {
         if (script.hasWriter()) {
             writer.start();
         }
-        simulation.runFor(EVENTS_MICROS + HEALED_MICROS);
+        simulation.runFor(script.playMicros());
         truth.wrote(writer.finish());
     }
 
@@ -235,7 +245,7 @@ final class World {
 
     private void operate(Event event, SimulatedNode server, List<SlotClass> moved) {
         switch (event.what()) {
-            case RESHARD -> client.reshard(moved);
+            case RESHARD -> client.reshard(moved, event.forMillis() * 1000);
             case FAILOVER -> client.failOver(event, server);
             case JOIN -> client.join(event, server);
             case REMOVE -> client.remove(event, server);
