@@ -20,7 +20,6 @@ import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.MasterReport;
-import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
@@ -74,8 +73,12 @@ public final class OutageCheck {
         now.stretches().stream()
                 .sorted(Comparator.comparing(
                         stretch -> stretch.service() instanceof Service.Refused refused ? refused.cause() : Cause.LOST))
-                .flatMap(stretch -> Stream.of(describe(stretch).stream(), furtherCauses(stretch), haltedOwner(stretch))
-                        .flatMap(some -> some))
+                .flatMap(stretch -> Stream.of(
+                                flaggedOwners(stretch),
+                                describe(stretch).stream(),
+                                furtherCauses(stretch),
+                                haltedOwner(stretch))
+                        .<Finding>flatMap(some -> some))
                 .forEach(all::add);
         now.stretches().stream().flatMap(this::unasked).forEach(all::add);
         List<Finding> said =
@@ -104,7 +107,7 @@ public final class OutageCheck {
             case Service.Refused(Cause cause, Optional<NodeId> master) ->
                 Optional.of(master.map(id -> refusal(cause, id, stretch))
                         .orElseGet(() ->
-                                hasSlots() ? new SlotFinding.SlotsWithoutOwner(slotsOf(stretch)) : noMaster(stretch)));
+                                hasSlots() ? withoutOwner(slotsOf(stretch)).getFirst() : noMaster(stretch)));
             case Service.Served _, Service.Unknown _ -> Optional.empty();
         };
     }
@@ -120,8 +123,18 @@ public final class OutageCheck {
                 : Stream.empty();
     }
 
+    /** A master that the others count as failed is the reason why a cluster is down, also if it answers. */
+    private Stream<? extends Finding> flaggedOwners(Stretch stretch) {
+        return stretch.service() instanceof Service.Refused refused && refused.cause() == Cause.CLUSTER_DOWN
+                ? checked(SlotFinding.SlotsOfFailedOwner.class).filter(slots -> now.answers(slots.owner()))
+                : Stream.empty();
+    }
+
     /** A stretch names the first cause. The user has to remove all. */
     private Stream<Finding> furtherCauses(Stretch stretch) {
+        if (hasSlots() && stretch.service().equals(new Service.Refused(Cause.NO_MASTER, Optional.empty()))) {
+            return withoutOwner(slotsOf(stretch)).stream();
+        }
         return stretch.service() instanceof Service.Refused(Cause _, Optional<NodeId> master)
                 ? master.filter(now::answers).map(now.nodes()::get).stream()
                         .flatMap(status -> status.causes().stream().map(cause -> refusal(cause, status.id(), stretch)))
@@ -210,14 +223,21 @@ public final class OutageCheck {
                 .orElse(replica);
     }
 
+    /** Slots that the nodes still give to a master without an address need another repair than those that they give to none. */
+    private List<Finding> withoutOwner(SlotSet slots) {
+        List<Finding> ghosts = checked(SlotFinding.SlotsOfLostOwner.class)
+                .filter(ghost -> ghost.slots().minus(slots).isEmpty())
+                .map(Finding.class::cast)
+                .toList();
+        SlotSet rest = slots.minus(SlotSet.union(ghosts.stream().map(Finding::slots)));
+        return Stream.concat(
+                        Stream.of(rest).filter(some -> !some.isEmpty()).map(SlotFinding.SlotsWithoutOwner::new),
+                        ghosts.stream())
+                .toList();
+    }
+
     /** Until the cluster has agreed on the failure, the finding says which replicas can take over. */
     private Finding lostOwner(NodeId master, SlotSet slots) {
-        if (now.topology()
-                .node(master)
-                .filter(node -> !node.has(NodeFlag.NOADDR))
-                .isEmpty()) {
-            return new SlotFinding.SlotsOfLostOwner(master, slots);
-        }
         // the display counts the seconds itself
         return checked(MembershipFinding.MasterSilent.class)
                 .filter(silent -> silent.master().equals(master))

@@ -179,7 +179,8 @@ final class OutageSymptoms {
         Optional<Cause> cause = causeOf(stretch.service());
         Optional<Symptom> loss = lostMaster(stretch.service()).flatMap(dates.losses());
         long likelyMicros = loss.map(Symptom::sinceMicros).orElse(dates.changeMicros());
-        long since = Math.max(dates.watchedSinceMicros(), likely(likelyMicros, began));
+        long since = Math.max(
+                loss.map(Symptom::sinceMicros).orElse(dates.watchedSinceMicros()), likely(likelyMicros, began));
         List<IncidentFact> borders = new ArrayList<>();
         // a gap and a probe have words of their own for a start that was not seen
         if (began.earliestMicros() >= dates.watchedSinceMicros()

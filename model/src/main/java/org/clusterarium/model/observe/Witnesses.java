@@ -70,7 +70,8 @@ final class Witnesses {
         Map<NodeId, Sight> sights = new HashMap<>();
         boolean isMember = self.isReplica() || !self.slots().isEmpty();
         for (ClusterNode owner : isMember ? view.owners() : List.<ClusterNode>of()) {
-            if (!heard.contains(owner.id())) {
+            // no client can be sent to an owner without an address
+            if (!heard.contains(owner.id()) && !owner.has(NodeFlag.NOADDR)) {
                 routes.add(new Route("", owner.id(), owner.slots(), List.of()));
                 Sight sight = question.view().isPresent() ? sight(owner, view, question.viewed()) : sight(owner);
                 sights.put(owner.id(), self.masterId().equals(Optional.of(owner.id())) ? link.addTo(sight) : sight);

@@ -1,9 +1,11 @@
 package org.clusterarium.app.engine.session;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.app.engine.monitor.poll.RefusedPolls;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.availability.Service;
@@ -11,7 +13,9 @@ import org.clusterarium.model.availability.Span;
 import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.availability.Tolerances;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
@@ -50,13 +54,9 @@ final class SurveyLedger {
                         last, NodeObservation.inGroups(answers, sentinels), Surroundings.REMOTE, micros),
                 session.troubles(),
                 session.gateway().routes()::reachable);
-        for (WriteObstacle obstacle : WriteObstacle.values()) {
-            poll = poll.withObstacle(
-                    obstacle,
-                    status -> survey.filter(seen ->
-                                    seen.factsOf(status.id()).obstacles().contains(obstacle))
-                            .isPresent());
-        }
+        Map<NodeId, NodeStatus> statuses = new LinkedHashMap<>(poll.nodes());
+        survey.ifPresent(seen -> statuses.replaceAll(
+                (id, status) -> obstacles(seen, id).stream().reduce(status, NodeStatus::with, (_, last) -> last)));
         Map<NodeId, Question> questions = new HashMap<>();
         // Sentinels are asked before the servers, and their reports must count for a silent one
         Question failed =
@@ -64,10 +64,21 @@ final class SurveyLedger {
         poll.nodes().keySet().forEach(node -> questions.put(node, failed));
         answers.forEach(answer ->
                 answer.id().ifPresent(id -> questions.put(id, Question.of(answer, askedMicros, askedMicros))));
-        last = testimony.judge(SentinelViews.withSentinels(poll, sentinels, last.topology()), questions);
+        last = testimony.judge(
+                SentinelViews.withSentinels(poll.withNodes(statuses), sentinels, last.topology()), questions);
         lastEndMicros = Optional.of(Time.REAL.nowMicros());
         rounds++;
         return last;
+    }
+
+    /** What the probes and the settings of a survey add to the answers. */
+    private static Set<WriteObstacle> obstacles(ClusterObservation survey, NodeId server) {
+        Set<WriteObstacle> all = WriteCheck.refusals(survey.factsOf(server), survey.settingsOf(server));
+        if (all.contains(WriteObstacle.SNAPSHOT)) {
+            all.add(WriteObstacle.MISCONF);
+        }
+        all.addAll(survey.factsOf(server).obstacles());
+        return all;
     }
 
     /** Whether further answers can change the decision: a service is unknown although its masters answer, or two masters claim the same keys. */

@@ -46,7 +46,7 @@ class RefusalStoryTest {
     void aLabWhoseClientHasLostItsRightsIsNotHealthy() {
         send("A", NodeCommand.of("ACL", "SETUSER", "default", "-@write"));
 
-        assertThat(headline()).isEqualTo("The client of this lab cannot write");
+        assertThat(headline()).startsWith("Master A accepts no writes: the ACL refuses them");
     }
 
     @Test

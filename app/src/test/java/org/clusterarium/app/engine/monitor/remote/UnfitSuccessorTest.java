@@ -190,6 +190,14 @@ class UnfitSuccessorTest {
                             .isPresent());
 
             assertThat(session.latest().refusals()).containsEntry(replica, WriteObstacle.ACL);
+            group.server(0)
+                    .send(
+                            "REPLICAOF",
+                            group.server(1).address().host(),
+                            String.valueOf(group.server(1).address().port()));
+            Await.until(
+                    "it is the only master",
+                    () -> session.latest().topology().masters().size() == 1);
             assertThat(findings(session))
                     .contains(
                             new ServiceFinding.AclRefusesWrites(replica), new ServiceFinding.AclRefusesReads(replica));
