@@ -33,6 +33,7 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -86,7 +87,10 @@ final class SampleScript {
         for (long at = START; at <= END; at += SNAPSHOT_EVERY) {
             moments.add(at);
         }
-        return moments.stream().map(SampleScript::snapshot).toList();
+        return moments.stream()
+                .map(SampleScript::snapshot)
+                .map(new Testimony()::judge)
+                .toList();
     }
 
     static boolean alive(NodeId node, long at) {
@@ -282,7 +286,6 @@ final class SampleScript {
             events.add(new TraceEvent.Failed(FAIL + 1_000, dead, HOST03_6382, true, 0, 2));
             events.add(new TraceEvent.ProcessChanged(BOOT, dead, ProcessState.RUNNING));
         }
-        events.add(new TraceEvent.CoverageChanged(KILL + 200_000, 10_922));
         events.add(new TraceEvent.ClusterStateChanged(FAIL, HOST03_6381, false));
         events.add(new TraceEvent.ClusterStateChanged(FAIL + 1_000, HOST01_6381, false));
         events.add(new TraceEvent.ElectionScheduled(FAIL + 2_000, HOST01_6382, 0, 528));
@@ -294,7 +297,6 @@ final class SampleScript {
         events.add(new TraceEvent.Promoted(PROMOTION, HOST01_6382, HOST02_6381, 7));
         events.add(new TraceEvent.ClusterStateChanged(COVERED - 1_000, HOST01_6381, true));
         events.add(new TraceEvent.ClusterStateChanged(COVERED, HOST03_6381, true));
-        events.add(new TraceEvent.CoverageChanged(COVERED, 16_384));
         events.add(new TraceEvent.FaultInjected(BOOT, new Fault.BootHost("host02")));
         for (NodeId back : List.of(HOST02_6381, HOST02_6382)) {
             events.add(new TraceEvent.Suspected(BOOT + 300_000, back, HOST01_6381, false));

@@ -138,6 +138,15 @@ public record DeploymentSnapshot(
         return stretches.stream().map(Stretch::service).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
+    /** The masters that accept writes for the same keys as another one, as the ledger has proven. */
+    public Set<NodeId> rivals() {
+        return stretches.stream()
+                .flatMap(stretch -> stretch.service() instanceof Service.Contested(NodeId one, NodeId other)
+                        ? Stream.of(one, other)
+                        : Stream.empty())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
     /** Whether every node that has given its view of the cluster knows all nodes. False without any view. */
     public boolean knowEachOther() {
         return !views.isEmpty()
@@ -160,6 +169,11 @@ public record DeploymentSnapshot(
             }
         }
         return all;
+    }
+
+    /** Whether neither a cluster nor Sentinels exist, so that only an operator can replace a master or end a split brain. */
+    public boolean isUnwatched() {
+        return !topology.has(Capability.SHARDS) && sentinels.isEmpty();
     }
 
     /** Whether the node had any key at its last answer. */

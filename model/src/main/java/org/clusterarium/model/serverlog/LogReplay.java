@@ -49,7 +49,7 @@ final class LogReplay {
             snapshotBuilder.note(one.micros(), members.values());
         }
         silences.subList(next, silences.size()).forEach(this::apply);
-        events.addAll(snapshotBuilder.coverage());
+
         events.sort(Comparator.comparingLong(TraceEvent::timeMicros));
     }
 

@@ -19,12 +19,9 @@ import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.model.trace.TraceEvent;
 
 /** Builds a snapshot each time the state reconstructed from the logs changes. */
 final class SnapshotBuilder {
-    /** Nodes change their cluster state one after the other. Changes within this interval count as one. */
-    private static final long BURST_MICROS = 50_000;
 
     private final Shape shape;
     private final List<DeploymentSnapshot> all = new ArrayList<>();
@@ -41,22 +38,6 @@ final class SnapshotBuilder {
 
     List<DeploymentSnapshot> all() {
         return all;
-    }
-
-    /** Events for the changes in the number of served slots; none if slot owners are unknown. */
-    List<TraceEvent> coverage() {
-        List<TraceEvent> changes = new ArrayList<>();
-        int before = all.getFirst().health().coveredSlots().size();
-        for (int i = 1; i < all.size(); i++) {
-            long now = all.get(i).timeMicros();
-            int slots = all.get(i).health().coveredSlots().size();
-            boolean isLast = i == all.size() - 1 || all.get(i + 1).timeMicros() - now > BURST_MICROS;
-            if (isLast && slots != before) {
-                changes.add(new TraceEvent.CoverageChanged(now, slots));
-                before = slots;
-            }
-        }
-        return changes;
     }
 
     void note(long micros, Collection<Member> known) {

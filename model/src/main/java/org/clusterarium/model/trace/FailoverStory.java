@@ -5,10 +5,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.topology.HashSlot;
 
 /**
  * The steps of an incident since its fault, without duplicates. A pure function of a timeline and a moment.
@@ -24,8 +23,6 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
     private static final long MAX_INCIDENT_GAP_MICROS = 60_000_000;
     /** Symptoms further apart than this belong to separate incidents, if the deployment was healthy between them. */
     private static final long MIN_INCIDENT_GAP_MICROS = 10_000_000;
-
-    private static final long FORMING_MICROS = 5_000_000;
 
     private static final Set<String> SENTINEL_SIGNS =
             Set.of("+sdown", "+odown", "+try-failover", "+switch-master", "+tilt", "+reboot");
@@ -52,10 +49,11 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                     timeline.events(readsWholeTimeline ? Long.MIN_VALUE : nowMicros - lookBack, after(nowMicros));
             OptionalLong start = lastFault(events);
             if (start.isPresent()) {
-                return OptionalLong.of(laterIncident(timeline, events).orElse(start.getAsLong()));
+                return OptionalLong.of(
+                        laterIncident(timeline, events, nowMicros).orElse(start.getAsLong()));
             }
             if (readsWholeTimeline) {
-                return firstSymptom(timeline, events);
+                return firstSymptom(timeline, events, nowMicros);
             }
             lookBack *= 16;
         }
@@ -91,7 +89,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
     }
 
     /** The start of an incident that no fault explains, because the lab was repaired long before. A command in the console can cause one. */
-    private static OptionalLong laterIncident(Timeline timeline, List<TraceEvent> events) {
+    private static OptionalLong laterIncident(Timeline timeline, List<TraceEvent> events, long nowMicros) {
         long calmMicros = MAX_INCIDENT_GAP_MICROS
                 + events.reversed().stream()
                         .filter(TraceEvent.FaultInjected.class::isInstance)
@@ -101,7 +99,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         if (events.getLast().timeMicros() <= calmMicros) {
             return OptionalLong.empty();
         }
-        return firstSymptom(timeline, events).stream()
+        return firstSymptom(timeline, events, nowMicros).stream()
                 .filter(micros -> micros > calmMicros
                         && isHealthy(timeline.snapshotAt(micros - 1))
                         && LastingFaults.at(timeline, micros).all().isEmpty())
@@ -110,7 +108,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     private static boolean isInOutage(Timeline timeline, long micros) {
         DeploymentSnapshot then = timeline.snapshotAt(micros);
-        boolean isRefused = !then.refusals().isEmpty()
+        boolean isRefused = isRefused(then)
                 || then.probe().outages().stream()
                         .anyMatch(outage -> outage.toMicros().isEmpty());
         return isRefused
@@ -141,11 +139,11 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     /** The story that begins at a moment, with or without a fault: also that of a manual failover. */
     public static FailoverStory since(Timeline timeline, long startMicros, long nowMicros) {
-        StoryBuilder builder = new StoryBuilder(timeline, startMicros);
+        StoryBuilder builder = new StoryBuilder(timeline, startMicros, nowMicros);
         List<TraceEvent> events = timeline.events(startMicros, after(nowMicros));
         builder.prepare(events);
         events.forEach(builder::accept);
-        return new FailoverStory(startMicros, PolledSteps.complete(builder.steps(), timeline, startMicros, nowMicros));
+        return new FailoverStory(startMicros, PolledSteps.complete(builder.finish(), timeline, startMicros, nowMicros));
     }
 
     /** Whether the cluster or the Sentinels have promoted a replica in this story. */
@@ -163,37 +161,52 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
     }
 
     /** When the last incident began. Symptoms that follow each other closely belong together, and so do all symptoms of one outage. */
-    private static OptionalLong firstSymptom(Timeline timeline, List<TraceEvent> events) {
+    private static OptionalLong firstSymptom(Timeline timeline, List<TraceEvent> events, long nowMicros) {
+        List<Disruption> outages = Disruption.upTo(timeline, nowMicros).stream()
+                .filter(Disruption::isProven)
+                .toList();
         OptionalLong first = OptionalLong.empty();
-        boolean hasFoundSymptom = false;
-        for (int i = events.size() - 1; i >= 0; i--) {
-            TraceEvent event = events.get(i);
-            boolean isSymptom = event instanceof TraceEvent.Answering answering && !answering.answers()
-                    || event instanceof TraceEvent.Failed failed && failed.failed()
-                    || event instanceof TraceEvent.ProcessChanged change && endsMember(timeline, change)
-                    || event instanceof TraceEvent.SentinelPublished published
-                            && SENTINEL_SIGNS.contains(published.event())
-                    || event instanceof TraceEvent.Refusing refusing
-                            && refusing.reason().isPresent()
-                    || event instanceof TraceEvent.CoverageChanged change && losesSlots(timeline, change)
-                    || event instanceof TraceEvent.Restarted
-                    || event instanceof TraceEvent.Promoted;
-            boolean isEarlyWarning = event instanceof TraceEvent.Suspected suspected && suspected.suspected()
-                    || event instanceof TraceEvent.ElectionScheduled
-                    || event instanceof TraceEvent.ElectionStarted;
-            if (hasFoundSymptom && isOfEarlierIncident(timeline, event, first.orElseThrow())) {
+        int event = events.size() - 1;
+        int outage = outages.size() - 1;
+        while (event >= 0 || outage >= 0) {
+            boolean isOutage = event < 0
+                    || outage >= 0
+                            && outages.get(outage).fromMicros()
+                                    > events.get(event).timeMicros();
+            long micros = isOutage
+                    ? outages.get(outage).fromMicros()
+                    : events.get(event).timeMicros();
+            if (first.isPresent() && isOfEarlierIncident(timeline, micros, first.getAsLong())) {
                 return first;
             }
-            if (isSymptom || hasFoundSymptom && isEarlyWarning) {
-                first = OptionalLong.of(event.timeMicros());
-                hasFoundSymptom = true;
+            if (isOutage
+                    || isSymptom(events.get(event), timeline)
+                    || first.isPresent() && isEarlyWarning(events.get(event))) {
+                first = OptionalLong.of(micros);
             }
+            outage -= isOutage ? 1 : 0;
+            event -= isOutage ? 0 : 1;
         }
         return first;
     }
 
-    private static boolean isOfEarlierIncident(Timeline timeline, TraceEvent event, long signMicros) {
-        long gap = signMicros - event.timeMicros();
+    private static boolean isSymptom(TraceEvent event, Timeline timeline) {
+        return event instanceof TraceEvent.Answering answering && !answering.answers()
+                || event instanceof TraceEvent.Failed failed && failed.failed()
+                || event instanceof TraceEvent.ProcessChanged change && endsMember(timeline, change)
+                || event instanceof TraceEvent.SentinelPublished published && SENTINEL_SIGNS.contains(published.event())
+                || event instanceof TraceEvent.Restarted
+                || event instanceof TraceEvent.Promoted;
+    }
+
+    private static boolean isEarlyWarning(TraceEvent event) {
+        return event instanceof TraceEvent.Suspected suspected && suspected.suspected()
+                || event instanceof TraceEvent.ElectionScheduled
+                || event instanceof TraceEvent.ElectionStarted;
+    }
+
+    private static boolean isOfEarlierIncident(Timeline timeline, long micros, long signMicros) {
+        long gap = signMicros - micros;
         if (gap <= MIN_INCIDENT_GAP_MICROS) {
             return false;
         }
@@ -208,10 +221,13 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     private static boolean isHealthy(DeploymentSnapshot snapshot) {
         return !snapshot.nodes().isEmpty()
-                && snapshot.refusals().isEmpty()
-                && snapshot.topology().nodes().stream().allMatch(node -> node.isUsable() && snapshot.answers(node.id()))
-                && (!snapshot.topology().has(Capability.SLOTS)
-                        || snapshot.health().coveredSlots().size() == HashSlot.COUNT);
+                && !isRefused(snapshot)
+                && snapshot.topology().nodes().stream()
+                        .allMatch(node -> node.isUsable() && snapshot.answers(node.id()));
+    }
+
+    private static boolean isRefused(DeploymentSnapshot snapshot) {
+        return snapshot.services().stream().anyMatch(Service.Refused.class::isInstance);
     }
 
     /** A lab also ends servers that never joined or were removed, which is no incident. */
@@ -222,20 +238,6 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                         .node(change.node())
                         .isPresent()
                 && !ProcessStory.isRemoved(change.node(), change.timeMicros(), ShownMoments.NEXT_POLL_MICROS, timeline);
-    }
-
-    private static boolean losesSlots(Timeline timeline, TraceEvent.CoverageChanged change) {
-        DeploymentSnapshot before = timeline.snapshotAt(change.timeMicros() - 1);
-        return before.timeMicros() < change.timeMicros()
-                && change.coveredSlots() < before.health().coveredSlots().size()
-                && !isForming(timeline, change.timeMicros());
-    }
-
-    /** While new nodes meet, each knows other slots, so that the coverage goes up and down. */
-    private static boolean isForming(Timeline timeline, long micros) {
-        return timeline.snapshotAt(Math.max(timeline.startMicros(), micros - FORMING_MICROS))
-                .topology()
-                .isUnformed();
     }
 
     private static boolean hasSilentOwner(DeploymentSnapshot snapshot) {

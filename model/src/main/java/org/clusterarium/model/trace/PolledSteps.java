@@ -206,12 +206,4 @@ final class PolledSteps {
                 && snapshot.topology().node(node).isEmpty()
                 && snapshot.sentinels().byKey(node).isEmpty();
     }
-
-    /** Whether the next poll confirms the coverage. At the end of a failover one poll can find only some masters back, which is not worth a step. */
-    static boolean isConfirmed(TraceEvent.CoverageChanged change, Timeline timeline) {
-        return timeline.snapshots(change.timeMicros() + 1, change.timeMicros() + NEXT_POLL_MICROS).stream()
-                .findFirst()
-                .filter(next -> next.health().coveredSlots().size() == change.coveredSlots())
-                .isPresent();
-    }
 }

@@ -2,7 +2,6 @@ package org.clusterarium.model.trace;
 
 import java.util.Optional;
 import java.util.function.LongPredicate;
-import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
@@ -15,9 +14,6 @@ import org.clusterarium.model.topology.NodeId;
 final class ProcessStory {
     /** An event can be earlier than the poll that shows it, and a kill earlier than the end of the process. */
     static final long NEAR_MICROS = 3_000_000;
-
-    /** A silence is dated at the last answer, and the question to a server that hangs takes seconds to fail. */
-    private static final long SILENCE_MICROS = 10_000_000;
 
     private ProcessStory() {}
 
@@ -63,14 +59,11 @@ final class ProcessStory {
                 .noneMatch(status -> status.reachable() && !status.hasFigures() && Double.isNaN(status.opsPerSecond()));
     }
 
-    /** Whether the first poll from an event on finds replicas only, or fewer slots that answer than wanted. The event of that loss can come after this one. */
-    static boolean lacksService(TraceEvent event, Timeline timeline, int wantedSlots) {
-        // a change of the coverage can be dated before a poll that is older than its own
-        boolean isCounted = event instanceof TraceEvent.CoverageChanged;
-        return timeline.snapshots(event.timeMicros(), event.timeMicros() + NEAR_MICROS).stream()
+    /** Whether the first poll from a moment on finds replicas only. The ledger proves that only with the next poll. */
+    static boolean lacksMaster(long timeMicros, Timeline timeline) {
+        return timeline.snapshots(timeMicros, timeMicros + NEAR_MICROS).stream()
                 .limit(1)
-                .anyMatch(then -> lacksMaster(then)
-                        || !isCounted && then.health().coveredSlots().size() < wantedSlots);
+                .anyMatch(ProcessStory::lacksMaster);
     }
 
     private static boolean lacksMaster(DeploymentSnapshot then) {
@@ -87,20 +80,6 @@ final class ProcessStory {
             case TraceEvent.Answering it -> !it.answers();
             default -> false;
         };
-    }
-
-    /** Whether an event comes with a silence of all real servers. The fault may then be between this program and the servers, which go on as before. */
-    static boolean mayBeOwnNetwork(TraceEvent event, Timeline timeline) {
-        long time = event.timeMicros();
-        return Stream.concat(
-                        Stream.of(timeline.snapshotAt(time - NEAR_MICROS)),
-                        timeline.snapshots(time - NEAR_MICROS, time + SILENCE_MICROS).stream())
-                .map(poll -> poll.nodes().values())
-                .anyMatch(all -> !all.isEmpty()
-                        && all.stream()
-                                .allMatch(status -> !status.reachable()
-                                        && status.asOfMicros() > 0
-                                        && status.process() == ProcessState.UNKNOWN));
     }
 
     /** Whether the first poll from a moment on finds a host of a lab off or paused. It may have stopped before the story began. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
@@ -44,7 +45,22 @@ public final class ShownMoments {
     /** Like {@link #nextPoll}, for the returns, the new roles and the changes of the served slots at that moment. */
     public static OptionalLong nextPollOfChanges(Timeline timeline, long micros, long maxWaitMicros) {
         List<TraceEvent> events = eventsAt(timeline, micros);
-        return firstPoll(timeline, micros, maxWaitMicros, poll -> !missesChange(poll, events));
+        long shownMicros = borderShownMicros(timeline, micros);
+        return firstPoll(
+                timeline,
+                micros,
+                maxWaitMicros,
+                poll -> poll.timeMicros() >= shownMicros && !missesChange(poll, events));
+    }
+
+    /** When a poll first shows the stretches that begin at a moment; the moment itself if none does. */
+    private static long borderShownMicros(Timeline timeline, long micros) {
+        return Disruption.upTo(timeline, micros).stream()
+                .filter(Disruption::isProven)
+                .flatMap(one -> Stream.concat(Stream.of(one.start()), one.end().stream()))
+                .filter(border -> border.micros() == micros)
+                .mapToLong(Disruption.Border::shownMicros)
+                .reduce(micros, Math::max);
     }
 
     private static OptionalLong firstPoll(
@@ -65,7 +81,7 @@ public final class ShownMoments {
     /** Returns the moment itself, unless a return, a new role or a change of the served slots at it is not drawn yet. Then it returns the time of the poll that shows it. */
     public static long afterChanges(Timeline timeline, long micros) {
         List<TraceEvent> events = eventsAt(timeline, micros);
-        return missesChange(timeline.snapshotAt(micros), events)
+        return missesChange(timeline.snapshotAt(micros), events) || borderShownMicros(timeline, micros) > micros
                 ? nextPollOfChanges(timeline, micros, NEXT_POLL_MICROS).orElse(micros)
                 : micros;
     }
@@ -141,7 +157,7 @@ public final class ShownMoments {
         return events.stream().anyMatch(event -> switch (event) {
             case TraceEvent.ProcessChanged it ->
                 it.state() == ProcessState.RUNNING && poll.process(it.node()).isHalted();
-            case TraceEvent.CoverageChanged it -> poll.health().coveredSlots().size() != it.coveredSlots();
+
             case TraceEvent.Promoted it ->
                 poll.topology().node(it.node()).filter(ClusterNode::isReplica).isPresent();
             case TraceEvent.BecameReplica it ->

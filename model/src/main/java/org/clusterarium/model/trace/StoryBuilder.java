@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.clusterarium.model.availability.Cause;
+import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
@@ -21,7 +23,6 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.TraceEvent.Answering;
 import org.clusterarium.model.trace.TraceEvent.BecameReplica;
 import org.clusterarium.model.trace.TraceEvent.ClusterStateChanged;
-import org.clusterarium.model.trace.TraceEvent.CoverageChanged;
 import org.clusterarium.model.trace.TraceEvent.Failed;
 import org.clusterarium.model.trace.TraceEvent.FaultInjected;
 import org.clusterarium.model.trace.TraceEvent.ProcessChanged;
@@ -43,8 +44,6 @@ final class StoryBuilder {
     private final Timeline timeline;
     private final long start;
     private final DeploymentSnapshot before;
-    /** The most slots that answered before the story or during it. A story can begin in an outage. */
-    private int coveredBefore;
 
     /** The shard of each node. A shard is identified by the id of its master before the story began. */
     private final Map<NodeId, NodeId> shardOf = new LinkedHashMap<>();
@@ -64,26 +63,21 @@ final class StoryBuilder {
     private final Set<NodeId> reportingClusterDown = new LinkedHashSet<>();
     private final AbsentNodes absent = new AbsentNodes();
     private final SentinelStory sentinels;
-    private final RefusalStory refusals;
+    private final ServiceStory service;
     private final Map<NodeId, NodeId> firstSuspecter = new HashMap<>();
     private long lastFaultMicros;
-    private int covered;
+
     private boolean hasReportedAllReturned;
     private boolean hasLostKeys;
     private List<NodeId> splitBrainMasters = List.of();
 
-    StoryBuilder(Timeline timeline, long start) {
+    StoryBuilder(Timeline timeline, long start, long nowMicros) {
         this.timeline = timeline;
         this.start = start;
         lastFaultMicros = start;
         before = timeline.snapshotAt(start - 1);
         sentinels = new SentinelStory(timeline);
-        refusals = new RefusalStory(timeline);
-        before.refusals()
-                .forEach((master, reason) -> refusals.of(new TraceEvent.Refusing(start, master, Optional.of(reason)))
-                        .ifPresent(this::add));
-        coveredBefore = before.health().coveredSlots().size();
-        covered = coveredBefore;
+        service = new ServiceStory(timeline, start, nowMicros);
         for (ClusterNode node : before.topology().nodes()) {
             shardOf.put(node.id(), node.masterId().orElse(node.id()));
             if (before.topology().isVoting(node)) {
@@ -98,6 +92,7 @@ final class StoryBuilder {
     }
 
     void accept(TraceEvent event) {
+        addBordersBefore(event.timeMicros());
         if (event instanceof Synchronised sync && isEpilogue(sync.replica(), event.timeMicros())) {
             return;
         }
@@ -109,39 +104,64 @@ final class StoryBuilder {
             case Suspected suspicion -> onSuspected(suspicion);
             case Failed verdict -> onFailed(verdict);
             case ClusterStateChanged change -> onClusterStateChanged(change);
-            case CoverageChanged change
-            when !ProcessStory.mayBeOwnNetwork(change, timeline) -> onCoverageChanged(change);
             case BecameReplica change -> onBecameReplica(change);
             case Synchronised synchronised -> onSynchronised(synchronised);
-            case TraceEvent.SentinelPublished published -> onSentinelEvent(published);
-            case TraceEvent.Refusing change -> refusals.of(change).ifPresent(this::add);
+            case TraceEvent.SentinelPublished published ->
+                sentinels.of(published).forEach(this::add);
+
             case Promoted promoted -> onPromoted(promoted);
             default -> elections.accept(event, this::addOnce);
         }
-        if (ProcessStory.takesNodesAway(event) && !ProcessStory.mayBeOwnNetwork(event, timeline)) {
+        if (ProcessStory.takesNodesAway(event) && !mayBeOwnNetwork(event)) {
             addFailoverBlockers(event);
         }
-        addAllReturned(event);
+        addAllReturned(event.timeMicros());
     }
 
-    List<StoryStep> steps() {
+    /** A silence is no loss until the ledger says so. */
+    private boolean mayBeOwnNetwork(TraceEvent event) {
+        return event instanceof Answering silence
+                && shardOf.keySet().stream()
+                        .filter(absent::isAway)
+                        .noneMatch(node -> service.hasAny(
+                                one -> one.has(Cause.LOST),
+                                node,
+                                silence.timeMicros(),
+                                silence.timeMicros() + NEXT_POLL_MICROS));
+    }
+
+    /** A border follows the events of its moment, because one of them has caused it. */
+    private void addBordersBefore(long micros) {
+        for (Optional<Long> next = service.nextBefore(micros); next.isPresent(); next = service.nextBefore(micros)) {
+            long border = next.get();
+            for (StoryStepBuilder line : service.stepsAt(border)) {
+                if (line.kind() == StoryKind.SPLIT_BRAIN) {
+                    // the ledger needs some polls to prove that a master that has returned is a second one
+                    hasReportedAllReturned &= !steps.removeIf(step ->
+                            step.kind() == StoryKind.ALL_RETURNED && border - step.timeMicros() <= NEXT_POLL_MICROS);
+                    StoryStep split = line.since(start);
+                    splitBrainMasters =
+                            List.of(split.subject().orElseThrow(), split.actor().orElseThrow());
+                }
+                add(line);
+            }
+            addAllReturned(border);
+        }
+    }
+
+    /** Call it after the last event. */
+    List<StoryStep> finish() {
+        addBordersBefore(Long.MAX_VALUE);
         return steps;
     }
 
     /** Whether a replica's step comes after the story has ended: much later, or on the way to its removal. */
     private boolean isEpilogue(NodeId replica, long micros) {
-        boolean isCalm = !steps.isEmpty() && splitBrainMasters.isEmpty() && covered >= coveredBefore;
+        boolean isCalm = !steps.isEmpty() && splitBrainMasters.isEmpty() && service.isRestored(micros);
         boolean hasEnded = hasReportedAllReturned || isCalm && !absent.isAwaited(replica);
         return hasEnded
                 && (micros - steps.getLast().timeMicros() > MAX_PAUSE_MICROS
                         || ProcessStory.isRemoved(replica, micros, MAX_PAUSE_MICROS, timeline));
-    }
-
-    private void onSentinelEvent(TraceEvent.SentinelPublished event) {
-        sentinels.of(event).forEach(this::add);
-        if (splitBrainMasters.isEmpty()) {
-            SplitBrain.afterRecovery(event, timeline).ifPresent(pair -> addSplitBrain(pair.get(0), pair.get(1), event));
-        }
     }
 
     private void onFault(FaultInjected event) {
@@ -201,19 +221,19 @@ final class StoryBuilder {
         onNodeBack(event.node(), event);
     }
 
-    /** Handles a node that is back. Checks for split brain only outside clusters: a cluster node learns of its successor before it accepts writes. */
+    /** Outside a cluster, a master can come back although another one has its place. Clients do not miss its keys then. */
     private void onNodeBack(NodeId node, TraceEvent event) {
         absent.running(node);
-        Optional<NodeId> successor = successorOf(node)
-                // the node may have been replaced before this story began
-                .or(() -> SplitBrain.rivalOf(node, event.timeMicros(), timeline))
-                .filter(master -> !master.equals(node) && !before.topology().has(Capability.BUS));
-        // without Sentinels, either of two masters may be the one that clients use
-        boolean mayServe = successor.isEmpty() || successorOf(node).isEmpty() && SplitBrain.isUnwatched(before);
-        if (!absent.isAwaited(node) && mayServe) {
+        DeploymentSnapshot then = timeline.snapshotAt(event.timeMicros());
+        boolean isReplaced = !before.topology().has(Capability.BUS)
+                && (successorOf(node).filter(master -> !master.equals(node)).isPresent()
+                        || then.topology()
+                                .node(node)
+                                .flatMap(server -> then.sentinels().demoting(server.address()))
+                                .isPresent());
+        if (!absent.isAwaited(node) && !isReplaced) {
             addKeyLoss(event);
         }
-        successor.ifPresent(master -> addSplitBrain(node, master, event));
     }
 
     private void addKeyLoss(TraceEvent event) {
@@ -221,18 +241,6 @@ final class StoryBuilder {
             add(line);
             hasLostKeys = true;
         });
-    }
-
-    private boolean addSplitBrain(NodeId former, NodeId successor, TraceEvent event) {
-        Optional<StoryStepBuilder> line = SplitBrain.between(former, successor, event, timeline);
-        if (line.isPresent()) {
-            // hosts that boot together report one after the other
-            hasReportedAllReturned &= !steps.removeIf(step -> step.kind() == StoryKind.ALL_RETURNED
-                    && event.timeMicros() - step.timeMicros() <= NEXT_POLL_MICROS);
-            add(line.get());
-            splitBrainMasters = List.of(former, successor);
-        }
-        return line.isPresent();
     }
 
     /** Adds why no failover can happen: no live replica, or no majority. */
@@ -391,25 +399,15 @@ final class StoryBuilder {
                 .sum();
     }
 
-    private void onCoverageChanged(CoverageChanged event) {
-        int now = event.coveredSlots();
-        if (now < covered) {
-            add(new StoryStepBuilder(StoryKind.SLOTS_LOST, event).count(now, 0));
-        } else if (now >= coveredBefore && covered < coveredBefore) {
-            add(new StoryStepBuilder(StoryKind.SLOTS_COVERED, event).count(now, 0));
-        } else if (now > covered && (covered == 0 || now < coveredBefore) && PolledSteps.isConfirmed(event, timeline)) {
-            add(new StoryStepBuilder(StoryKind.SLOTS_PARTLY_COVERED, event).count(now, 0));
-        }
-        covered = now;
-        coveredBefore = Math.max(coveredBefore, covered);
-    }
-
     private void onPromoted(Promoted event) {
+        long micros = event.timeMicros();
         // without Sentinels or a cluster, a second master is a split brain and not a promotion
-        if (!SplitBrain.isUnwatched(timeline.snapshotAt(event.timeMicros()))) {
-            addPromotion(event);
-            addSplitBrain(event.formerMaster(), event.node(), event);
-        } else if (!addSplitBrain(event.formerMaster(), event.node(), event)) {
+        if (!timeline.snapshotAt(micros).isUnwatched()
+                || !service.hasAny(
+                        one -> one.service() instanceof Service.Contested,
+                        event.node(),
+                        micros,
+                        micros + NEXT_POLL_MICROS)) {
             addPromotion(event);
         }
     }
@@ -466,17 +464,13 @@ final class StoryBuilder {
                 .duration(event.durationMicros()));
     }
 
-    private void addAllReturned(TraceEvent event) {
-        long now = event.timeMicros();
-        boolean isServed = covered >= coveredBefore
-                && !refusals.isAnyRefusing()
-                && splitBrainMasters.isEmpty()
-                && !hasLostKeys
-                && !sentinels.isFailingOver();
+    private void addAllReturned(long now) {
+        boolean isServed =
+                service.isRestored(now) && splitBrainMasters.isEmpty() && !hasLostKeys && !sentinels.isFailingOver();
         boolean isNews = absent.allReturned()
                 && isServed
                 && !hasReportedAllReturned
-                && !ProcessStory.lacksService(event, timeline, coveredBefore)
+                && !ProcessStory.lacksMaster(now, timeline)
                 && !ProcessStory.hasStoppedHost(now, timeline)
                 && ProcessStory.wasPolled(now, timeline);
         if (isNews) {

@@ -196,7 +196,7 @@ public sealed interface TraceEvent {
      */
     record KeyCopy(NodeId node, Optional<NodeId> master, Optional<String> value) {}
 
-    /** The number of slots that answer changed, as seen by the observer of the deployment. */
+    /** Only recordings of format 1 have it. The stretches of the snapshots tell which slots are served. */
     @WireName("Coverage")
     record CoverageChanged(long timeMicros, int coveredSlots) implements TraceEvent {}
 }

@@ -12,7 +12,6 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -57,25 +56,6 @@ class ChangeDetectorTest {
                 .map(ClusterNode::slots)
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
         return new ClusterHealth(true, served, 1);
-    }
-
-    @Test
-    void aLatePollOfALabIsDatedByTheEventsOfItsMaster() {
-        RecordedTimeline timeline = new RecordedTimeline();
-        timeline.append(new TraceEvent.ClusterStateChanged(20, MASTER, false));
-        timeline.append(new TraceEvent.ClusterStateChanged(30, MASTER, true));
-        timeline.append(new TraceEvent.ClusterStateChanged(35, REPLICA, true));
-        DeploymentSnapshot late = at(40, true, WELL)
-                .with(new ClusterHealth(false, SlotSet.EMPTY, 1))
-                .withObstacle(WriteObstacle.CLUSTER_DOWN, node -> node.id().equals(MASTER));
-
-        assertThat(CoverageTime.between(at(10, true, WELL), late, timeline)).hasValue(20);
-        assertThat(CoverageTime.between(late, at(50, true, WELL), timeline)).hasValue(30);
-        assertThat(CoverageTime.between(at(50, true, WELL), at(60, false, WELL), timeline))
-                .as("a silent master has another cause")
-                .isEmpty();
-        assertThat(CoverageTime.between(at(60, false, WELL), at(70, true, WELL), timeline))
-                .isEmpty();
     }
 
     @Test

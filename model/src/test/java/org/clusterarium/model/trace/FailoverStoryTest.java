@@ -32,7 +32,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.clusterarium.model.Sample;
+import org.clusterarium.model.availability.Cause;
+import org.clusterarium.model.availability.Service;
+import org.clusterarium.model.availability.Shard;
+import org.clusterarium.model.availability.Span;
+import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
@@ -58,7 +64,7 @@ class FailoverStoryTest {
         for (var dead : List.of(M2, R1)) {
             timeline.append(new TraceEvent.ProcessChanged(KILL + 10, dead, ProcessState.KILLED));
         }
-        timeline.append(new TraceEvent.CoverageChanged(KILL + 100_000, 10_922));
+        timeline.append(losing(KILL + 100_000, Sample.SLOTS2));
         timeline.append(new TraceEvent.Suspected(KILL + 5_020_000, M2, M1, true));
         timeline.append(new TraceEvent.Suspected(KILL + 5_100_000, M2, M3, true));
         timeline.append(new TraceEvent.Suspected(KILL + 5_150_000, R1, M3, true));
@@ -73,8 +79,8 @@ class FailoverStoryTest {
         timeline.append(new TraceEvent.VoteCounted(KILL + 5_851_000, R2, M1, 1, 2, 7));
         timeline.append(new TraceEvent.VoteCounted(KILL + 5_870_000, R2, M3, 2, 2, 7));
         timeline.append(new TraceEvent.Promoted(KILL + 5_870_000, R2, M2, 7));
-        timeline.append(Sample.snapshot(KILL + 5_875_000, Sample.failedOver()));
-        timeline.append(new TraceEvent.CoverageChanged(KILL + 5_880_000, 16_384));
+
+        timeline.append(losing(KILL + 5_880_000, SlotSet.EMPTY).with(Sample.failedOver()));
         timeline.append(new TraceEvent.ClusterStateChanged(KILL + 5_881_000, M1, true));
         timeline.append(new TraceEvent.ClusterStateChanged(KILL + 5_890_000, M3, true));
         timeline.append(new TraceEvent.FaultInjected(KILL + 9_000_000, new Fault.BootHost("host02")));
@@ -205,6 +211,8 @@ class FailoverStoryTest {
 
     @Test
     void mastersThatAreMissedInTheSamePollAreCountedOnce() {
+        timeline.append(judged(KILL + 20_000_000, SlotSet.ALL, new Service.Refused(Cause.LOST, Optional.of(M1)))
+                .with(Sample.failedOver()));
         for (NodeId master : List.of(M1, M3, R2)) {
             timeline.append(new TraceEvent.Answering(KILL + 20_000_000, master, false));
         }
@@ -221,8 +229,9 @@ class FailoverStoryTest {
         Map<NodeId, NodeStatus> silent = new HashMap<>(last.nodes());
         silent.replaceAll((id, status) -> status.silent(ProcessState.UNKNOWN));
         silent.keySet().forEach(node -> timeline.append(new TraceEvent.Answering(cut, node, false)));
-        timeline.append(new TraceEvent.CoverageChanged(cut, 0));
-        timeline.append(last.withNodes(silent));
+
+        timeline.append(last.withNodes(silent)
+                .withStretches(List.of(new Stretch(Shard.CLUSTER, SlotSet.ALL, Service.UNKNOWN, Span.at(cut)))));
 
         assertThat(story(Long.MAX_VALUE).steps())
                 .filteredOn(step -> step.timeMicros() >= cut)
@@ -363,19 +372,75 @@ class FailoverStoryTest {
     }
 
     private static DeploymentSnapshot serving(long micros, SlotSet slots) {
-        return new DeploymentSnapshot(
-                micros, Sample.healthy(), List.of(), Map.of(), new ClusterHealth(true, slots, 6), ProbeReport.NONE);
+        return losing(micros, SlotSet.ALL.minus(slots));
+    }
+
+    private static DeploymentSnapshot losing(long micros, SlotSet slots) {
+        return judged(micros, slots, new Service.Refused(Cause.LOST, Optional.of(M2)));
+    }
+
+    /** A poll from which on some slots have this service, and the others are served. */
+    private static DeploymentSnapshot judged(long micros, SlotSet slots, Service service) {
+        return Sample.snapshot(micros, Sample.healthy())
+                .withStretches(Stream.of(
+                                new Stretch(Shard.CLUSTER, slots, service, Span.at(micros)),
+                                new Stretch(Shard.CLUSTER, SlotSet.ALL.minus(slots), Service.SERVED, Span.at(micros)))
+                        .filter(stretch -> !stretch.slots().isEmpty())
+                        .toList());
+    }
+
+    @Test
+    void ourOwnLostRouteToOneMasterStopsNoSlots() {
+        RecordedTimeline polled = new RecordedTimeline();
+        polled.append(serving(1, SlotSet.ALL));
+        polled.append(new TraceEvent.Answering(KILL, R2, false));
+        polled.append(new TraceEvent.Answering(KILL, M2, false));
+        polled.append(judged(KILL, Sample.SLOTS2, Service.UNKNOWN)
+                .with(new ClusterHealth(true, SlotSet.ALL.minus(Sample.SLOTS2), 6)));
+
+        assertThat(FailoverStory.latest(polled, 60 * KILL).orElseThrow().steps())
+                .extracting(StoryStep::kind)
+                .containsOnly(StoryKind.SILENT);
+    }
+
+    @Test
+    void twoMastersAreASplitBrainOnlyFromTheMomentThatTheLedgerProves() {
+        RecordedTimeline polled = new RecordedTimeline();
+        polled.append(serving(1, SlotSet.ALL));
+        polled.append(new TraceEvent.Promoted(KILL, R2, M2, 7));
+        polled.append(judged(2 * KILL, Sample.SLOTS2, new Service.Contested(M2, R2)));
+
+        assertThat(FailoverStory.since(polled, KILL, 2 * KILL - 1).steps())
+                .noneMatch(step -> step.kind() == StoryKind.SPLIT_BRAIN);
+        assertThat(FailoverStory.since(polled, KILL, 2 * KILL).steps().getLast())
+                .extracting(StoryStep::kind, StoryStep::subject, StoryStep::actor)
+                .containsExactly(StoryKind.SPLIT_BRAIN, Optional.of(M2), Optional.of(R2));
+    }
+
+    @Test
+    void aLatePollOfALabIsDatedByTheEventOfItsMaster() {
+        RecordedTimeline polled = new RecordedTimeline();
+        polled.append(serving(1, SlotSet.ALL));
+        polled.append(new TraceEvent.ClusterStateChanged(20, M2, false));
+        polled.append(new TraceEvent.ClusterStateChanged(30, R2, false));
+        Service down = new Service.Refused(Cause.CLUSTER_DOWN, Optional.of(M2));
+        polled.append(serving(40, SlotSet.ALL)
+                .withStretches(List.of(new Stretch(Shard.CLUSTER, SlotSet.ALL, down, new Span(10, 40)))));
+
+        assertThat(Disruption.upTo(polled, 50))
+                .extracting(Disruption::fromMicros)
+                .containsExactly(20L);
     }
 
     @Test
     void aStoryThatBeginsInAnOutageTellsTheEndOfTheNextOne() {
         RecordedTimeline polled = new RecordedTimeline();
         polled.append(serving(1, SlotSet.EMPTY));
-        polled.append(new TraceEvent.CoverageChanged(10, 16_384));
-        polled.append(new TraceEvent.CoverageChanged(20, 10_922));
-        polled.append(new TraceEvent.CoverageChanged(30, 16_384));
+        polled.append(serving(KILL, SlotSet.ALL));
+        polled.append(losing(2 * KILL, Sample.SLOTS2));
+        polled.append(serving(3 * KILL, SlotSet.ALL));
 
-        assertThat(FailoverStory.since(polled, 5, 40).steps())
+        assertThat(FailoverStory.since(polled, 5, 4 * KILL).steps())
                 .extracting(StoryStep::kind)
                 .containsExactly(SLOTS_LOST, SLOTS_COVERED);
     }
@@ -385,7 +450,7 @@ class FailoverStoryTest {
         RecordedTimeline polled = new RecordedTimeline();
         polled.append(serving(1, SlotSet.ALL));
         polled.append(new TraceEvent.Restarted(10, M2));
-        polled.append(new TraceEvent.CoverageChanged(10, 10_922));
+
         polled.append(serving(10, SlotSet.ALL.minus(Sample.SLOTS2)));
 
         assertThat(FailoverStory.latest(polled, 20).orElseThrow().steps())
@@ -427,8 +492,8 @@ class FailoverStoryTest {
         polled.append(serving(1, SlotSet.ALL));
         long micros = 10;
         for (SlotSet slots : List.of(SlotSet.EMPTY, Sample.SLOTS2, SlotSet.ALL.minus(Sample.SLOTS2), SlotSet.ALL)) {
-            polled.append(new TraceEvent.CoverageChanged(micros++, slots.size()));
-            polled.append(serving(micros++, slots));
+            micros += KILL;
+            polled.append(serving(micros, slots));
         }
 
         assertThat(FailoverStory.since(polled, 5, micros).steps())

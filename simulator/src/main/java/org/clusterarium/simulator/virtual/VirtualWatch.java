@@ -170,10 +170,6 @@ final class VirtualWatch {
                 latest.topology());
         DeploymentSnapshot next = testimony.judge(withHiddenRefusals(polled), questions(answers));
         ChangeDetector.inLab(latest, next).forEach(timeline::append);
-        int covered = next.health().coveredSlots().size();
-        if (covered != latest.health().coveredSlots().size()) {
-            timeline.append(new TraceEvent.CoverageChanged(now, covered));
-        }
         timeline.append(next);
         nodes = describeServers();
         latest = next;

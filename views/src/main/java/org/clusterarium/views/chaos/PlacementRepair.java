@@ -31,7 +31,6 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -75,10 +74,21 @@ final class PlacementRepair {
                 .anyMatch(master ->
                         names.beganAsMaster(master.id()) && snapshot.sentinels().haveReplaced(master));
         return isReplaced
-                || past.flatMap(timeline -> SplitBrain.unwatched(snapshot, timeline))
-                        .isPresent()
+                || past.flatMap(timeline -> unwatchedSplit(snapshot, timeline)).isPresent()
                 || !displaced(snapshot, names).isEmpty()
                 || !strays(snapshot, names).isEmpty();
+    }
+
+    /** The latest promotion after which both masters still take writes, and no cluster or Sentinel will end that. */
+    private static Optional<TraceEvent.Promoted> unwatchedSplit(DeploymentSnapshot now, Timeline past) {
+        if (!now.isUnwatched() || now.rivals().isEmpty()) {
+            return Optional.empty();
+        }
+        return past.events(Long.MIN_VALUE, now.timeMicros() + 1).reversed().stream()
+                .filter(TraceEvent.Promoted.class::isInstance)
+                .map(TraceEvent.Promoted.class::cast)
+                .filter(promoted -> now.rivals().containsAll(List.of(promoted.formerMaster(), promoted.node())))
+                .findFirst();
     }
 
     /** The names that tell how the nodes began. A simulated copy shows addresses, so its nodes are named by the roles in its oldest snapshot. */
@@ -149,7 +159,7 @@ final class PlacementRepair {
         if (operations == null || !moment.live().get() || awaitsOperation(operations, now)) {
             return;
         }
-        Optional<TraceEvent.Promoted> split = moment.timeline().flatMap(past -> SplitBrain.unwatched(now, past));
+        Optional<TraceEvent.Promoted> split = moment.timeline().flatMap(past -> unwatchedSplit(now, past));
         if (split.isPresent()) {
             // without a cluster or Sentinels, nothing else tells the old master that it was replaced
             redirect(operations, split.get().formerMaster(), split.get().node());

@@ -131,11 +131,6 @@ public final class FleetViewModel {
                 .orElse("");
     }
 
-    /** When the outage of a deployment began, on its clock; empty if the list does not show one. The list also watches deployments that are not shown. */
-    public Optional<Long> outageSinceMicros(Deployment deployment) {
-        return rowIn(deployment, HealthState.OUTAGE).flatMap(FleetRow::status).map(DeploymentStatus::sinceMicros);
-    }
-
     private Optional<FleetRow> rowIn(Deployment deployment, HealthState state) {
         return rows.get().stream()
                 .filter(row -> row.deployment().equals(Optional.of(deployment))

@@ -87,9 +87,6 @@ public final class WindowViewModel {
         appearance = new Appearance(settings);
         operations = new OperationsViewModel(moment, selection, windowThread);
         health = new HealthViewModel(moment, answers, operations.running()::underWay, connections::get, windowThread);
-        health.verdict()
-                .subscribe(verdict -> verdict.ifPresent(known -> timeline.noteVerdict(
-                        known.health().state(), moment.deployment().get().flatMap(fleet::outageSinceMicros))));
         operations
                 .staged()
                 .keyScan()

@@ -10,7 +10,6 @@ import javafx.scene.Node;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.text.TextAlignment;
 import org.clusterarium.model.deployment.DeploymentKind;
-import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
@@ -35,7 +34,7 @@ final class PhaseBar {
     private final CanvasStack canvas = new CanvasStack(1);
     private List<Phase> phases = List.of(new Phase(Phase.Kind.CALM, 0, 0));
     private List<Phase> shown = phases;
-    private final EarlierOutages earlierOutages = new EarlierOutages();
+
     private List<Phase> earlier = List.of();
     private PhaseScale scale = PhaseScale.of(phases, phase -> 1, 1);
     private Optional<Timeline> phasesTimeline = Optional.empty();
@@ -101,15 +100,14 @@ final class PhaseBar {
         if (isStale || hasNewEvents(moment, end) || !phasesTimeline.equals(moment.timeline())) {
             phasesTimeline = moment.timeline();
             phasesTimeline.ifPresent(timeline -> {
-                List<Phase> told = Phase.of(timeline, end);
-                phases = viewModel.judgedOutage().overlay(told);
-                earlier = earlierOutages.within(phases.getFirst(), timeline, viewModel.judgedOutage());
+                phases = Phase.of(timeline, end);
+                earlier = Phase.outagesWithin(phases.getFirst(), timeline);
                 // count from the same moment as the story, even if the bar leaves out its first steps
-                incidentStartMicros = told.size() > 1
+                incidentStartMicros = phases.size() > 1
                         ? OptionalLong.of(FailoverStory.wholeStartMicros(
                                 timeline,
                                 FailoverStory.latestStartMicros(timeline, end)
-                                        .orElse(told.get(1).fromMicros())))
+                                        .orElse(phases.get(1).fromMicros())))
                         : OptionalLong.empty();
             });
         }
@@ -147,10 +145,7 @@ final class PhaseBar {
         Phase phase = shown.get(index);
         Brush brush = canvas.brush();
         double room = scale.width(index) - 4 * brush.zoom();
-        // an outage that the first checks have found may be older
-        boolean mayBeOlder = index == 1
-                && (phase.kind() == Phase.Kind.OUTAGE || phase.kind() == Phase.Kind.REFUSED)
-                && phase.fromMicros() - shown.getFirst().fromMicros() <= StatusLog.FIRST_CHECKS_MICROS;
+        boolean mayBeOlder = phase.mayBeOlder();
         // polls of real servers see the ends of a phase up to two seconds late
         boolean isPolled = viewModel
                 .moment()
@@ -159,8 +154,6 @@ final class PhaseBar {
                 .filter(one -> one.present().kind() == DeploymentKind.REMOTE)
                 .isPresent();
         String length = quantities.seconds(phase.micros());
-        // a probe finds a pause or a changed ACL seconds after its start
-        mayBeOlder |= isPolled && phase.kind() == Phase.Kind.REFUSED;
         if (isPolled && phase.micros() >= TimeUnit.SECONDS.toMicros(1)) {
             length = messages.get(mayBeOlder ? "phase.aboutOrMore" : "phase.about", Math.round(phase.micros() / 1e6));
         } else if (mayBeOlder) {
@@ -180,7 +173,7 @@ final class PhaseBar {
         double top = 21 * zoom;
         for (int i = 0; i < shown.size(); i++) {
             double x = Math.round(scale.edges().get(i));
-            graphics.setFill(brush.palette().color(shown.get(i).kind().colour));
+            graphics.setFill(brush.palette().color(shown.get(i).colour()));
             graphics.fillRoundRect(x, top, Math.max(1, scale.width(i) - 2 * zoom), 11 * zoom, 5 * zoom, 5 * zoom);
             graphics.setFill(brush.palette().color(Token.MUTED));
             brush.text(graphics, labels.get(i), x, 8 * zoom, Lettering.BODY, TextAlignment.LEFT);

@@ -3,7 +3,6 @@ package org.clusterarium.views.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import org.clusterarium.views.theme.Token;
 
 /**
  * The positions of phases on the bar. Each gets room for its name, because an election takes only milliseconds. The remaining width is shared by duration, with a
@@ -28,7 +27,7 @@ public record PhaseScale(List<Phase> phases, List<Double> edges) {
     }
 
     private static double weight(Phase phase) {
-        boolean isOutage = phase.kind().colour == Token.DANGER && phase.kind() != Phase.Kind.EARLIER;
+        boolean isOutage = phase.clients() == Phase.Clients.HARMED && phase.kind() != Phase.Kind.EARLIER;
         boolean isQuiet = !(phase.kind().isFailoverPhase() || isOutage) || phase.kind() == Phase.Kind.PROMOTED;
         return Math.clamp(phase.micros(), 1, isQuiet ? MAX_QUIET_MICROS : MAX_FAILOVER_MICROS);
     }

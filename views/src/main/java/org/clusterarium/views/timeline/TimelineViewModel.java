@@ -9,9 +9,6 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.ShownMoments;
@@ -43,11 +40,9 @@ public final class TimelineViewModel {
 
     private final MomentViewModel moment;
     private final SelectionViewModel selection;
-    private final JudgedOutage judgedOutage = new JudgedOutage();
+
     private TimeWindow window = new TimeWindow(0, FIRST_SPAN_MICROS);
     private boolean isPanned;
-    /** Whether empty servers are yet to become a cluster. They serve no slots, but that is no outage. */
-    private boolean isForming;
 
     private IntConsumer onBeyondRange = direction -> {};
     private Supplier<Map<Long, String>> notes = Map::of;
@@ -65,8 +60,7 @@ public final class TimelineViewModel {
             history = chosen.map(deployment -> new LaneHistory(deployment.timeline(), moment::shardsAt));
             lanesKey = new LanesKey(window, -1, -1);
             lanes = List.of();
-            judgedOutage.forget();
-            isForming = false;
+
             isPanned = false;
             if (moment.isRecording()) {
                 chosen.map(Deployment::timeline).ifPresent(past -> window = TimeWindow.around(past));
@@ -77,45 +71,6 @@ public final class TimelineViewModel {
                 isPanned = false;
             }
         });
-    }
-
-    /**
-     * Notes the verdict on the moment shown. Only that on the present counts, and not in a simulation, whose clock can outrun the verdict.
-     *
-     * @param outageSinceMicros the start of an outage that is known already, for example from before this deployment was shown
-     */
-    public void noteVerdict(HealthState state, Optional<Long> outageSinceMicros) {
-        if (moment.live().get() && moment.clock().isEmpty() && !moment.isRecording()) {
-            DeploymentSnapshot now = moment.snapshot().get();
-            isForming = now.topology().isUnformed()
-                    || isForming && (state == HealthState.OUTAGE || state == HealthState.UNKNOWN);
-            if (isForming) {
-                return;
-            }
-            judgedOutage.note(
-                    now.timeMicros(),
-                    state,
-                    () -> Math.min(masterLostMicros(now), outageSinceMicros.orElse(Long.MAX_VALUE)));
-        }
-    }
-
-    /** When a master fell silent within the time that a verdict can take, or else the time of the snapshot. */
-    private long masterLostMicros(DeploymentSnapshot now) {
-        return moment.timeline().stream()
-                .flatMap(
-                        past -> past
-                                .events(now.timeMicros() - StatusLog.MAX_VERDICT_DELAY_MICROS, Long.MAX_VALUE)
-                                .reversed()
-                                .stream())
-                .filter(event ->
-                        event instanceof TraceEvent.Answering lost && !lost.answers() && now.isLostMaster(lost.node()))
-                .mapToLong(TraceEvent::timeMicros)
-                .findFirst()
-                .orElse(now.timeMicros());
-    }
-
-    JudgedOutage judgedOutage() {
-        return judgedOutage;
     }
 
     public MomentViewModel moment() {

@@ -101,9 +101,10 @@ class PlainPairTest {
 
     private List<String> story(DeploymentSnapshot... polls) {
         DeploymentSnapshot last = DeploymentSnapshot.EMPTY;
+        Testimony testimony = new Testimony();
         for (DeploymentSnapshot poll : polls) {
             ChangeDetector.between(last, poll).forEach(timeline::append);
-            timeline.append(poll);
+            timeline.append(testimony.judge(poll));
             last = poll;
         }
         return new StoryFormatter(Locale.ENGLISH)
@@ -115,7 +116,7 @@ class PlainPairTest {
     @Test
     void storyHeadlineAndPictureNameASplitBrain() {
         String sentence = "Split brain: 10.0.0.1:6379 and 10.0.0.2:6379 both accept writes";
-        DeploymentSnapshot split = at(2, MASTER, PROMOTED);
+        DeploymentSnapshot split = at(4, MASTER, PROMOTED);
         HealthVerdict standing = new HealthVerdict(
                 Health.of(List.of(SPLIT), Health.Circumstances.DEFAULT),
                 AlarmSuppression.NONE,
@@ -136,7 +137,8 @@ class PlainPairTest {
                 Optional.empty());
         Viewport screen = new Viewport(1280, 520, Locale.ENGLISH, false, false);
 
-        assertThat(story(at(1, MASTER, REPLICA), split)).containsExactly(sentence);
+        assertThat(story(at(1, MASTER, REPLICA), at(2, MASTER, PROMOTED), at(3, MASTER, PROMOTED), split))
+                .containsExactly(sentence);
         assertThat(new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing, NodeNames.of(split)))
                 .isEqualTo(sentence);
         assertThat(new LiveScene(moment, Focus.NONE, screen).actors())
@@ -172,7 +174,7 @@ class PlainPairTest {
                 .extracting(Stretch::service)
                 .containsOnly(Service.SERVED);
 
-        assertThat(story(at(1, MASTER, REPLICA), replaced, back))
+        assertThat(story(at(1, MASTER, REPLICA), replaced, back, at(4, MASTER, PROMOTED), at(5, MASTER, PROMOTED)))
                 .last()
                 .asString()
                 .startsWith("Split brain");

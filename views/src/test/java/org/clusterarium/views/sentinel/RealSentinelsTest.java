@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.clusterarium.model.availability.Span;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -21,6 +22,8 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.observe.Question;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
@@ -53,6 +56,7 @@ class RealSentinelsTest {
     private static final String MASTER = "master shop 10.0.0.1 6379";
 
     private final RecordedTimeline timeline = new RecordedTimeline();
+    private final Testimony testimony = new Testimony();
     private long now = AT;
 
     RealSentinelsTest() {
@@ -142,7 +146,7 @@ class RealSentinelsTest {
     @Test
     void aReplacedMasterThatTakesWritesAgainIsASplitBrainInTheStory() {
         publish(AT + 1, 1, "-sdown", "slave 10.0.0.2:6379 10.0.0.2 6379 @ shop 10.0.0.1 6379");
-        for (long micros : List.of(AT + 2, AT + 3)) {
+        for (long micros : List.of(AT + 2, AT + 3, AT + 4)) {
             poll(micros, master("10.0.0.1"), master("10.0.0.2"));
         }
 
@@ -175,14 +179,15 @@ class RealSentinelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"300000, false", "2000000, true"})
-    void aMasterThatFollowsItsSuccessorAtOnceMakesNoSplitBrain(long demotedAfterMicros, boolean isSplit) {
+    @CsvSource({"1, false", "3, true"})
+    void aMasterThatFollowsItsSuccessorAtOnceMakesNoSplitBrain(int pollsWithTwoMasters, boolean isSplit) {
         ClusterNode former = master("10.0.0.1");
         ClusterNode successor = master("10.0.0.2");
         timeline.append(new TraceEvent.Promoted(AT + 1, successor.id(), former.id(), 0));
-        poll(AT + 1, former, successor);
-        poll(AT + 2, former, successor);
-        poll(AT + demotedAfterMicros, former.asReplicaOf(successor.id()), successor);
+        for (int i = 1; i <= pollsWithTwoMasters; i++) {
+            poll(AT + i, former, successor);
+        }
+        poll(AT + 300_000, former.asReplicaOf(successor.id()), successor);
 
         assertThat(FailoverStory.since(timeline, AT + 1, AT + 3_000_000).steps())
                 .filteredOn(step -> step.kind() == StoryKind.SPLIT_BRAIN)
@@ -198,14 +203,16 @@ class RealSentinelsTest {
         DeploymentSnapshot sample = SampleSentinels.snapshot();
         Map<NodeId, NodeStatus> answering =
                 Stream.of(servers).collect(Collectors.toMap(ClusterNode::id, server -> status(server.id(), true)));
-        timeline.append(new DeploymentSnapshot(
-                        micros,
-                        sample.topology().with(List.of(servers)),
-                        List.of(),
-                        answering,
-                        sample.health(),
-                        sample.probe())
-                .with(sample.sentinels()));
+        timeline.append(testimony.judge(
+                new DeploymentSnapshot(
+                                micros,
+                                sample.topology().with(List.of(servers)),
+                                List.of(),
+                                answering,
+                                sample.health(),
+                                sample.probe())
+                        .with(sample.sentinels()),
+                answering.keySet().stream().collect(Collectors.toMap(id -> id, _ -> Question.at(Span.at(micros))))));
     }
 
     private static NodeStatus status(NodeId node, boolean answers) {

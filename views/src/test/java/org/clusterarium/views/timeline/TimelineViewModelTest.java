@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
-import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.SampleDeployment;
@@ -150,33 +148,5 @@ class TimelineViewModelTest {
         assertThat(Axis.label(1_500_000)).isEqualTo("+1.5 s");
         assertThat(Axis.label(-120_000_000)).isEqualTo("−2:00 min");
         assertThat(Axis.label(65_000_000)).isEqualTo("+1:05 min");
-    }
-
-    @Test
-    void serversThatBecomeAClusterHaveNoOutage() {
-        ClusterTopology formed = moment.snapshot().get().topology();
-        judge(
-                formed.with(formed.nodes().stream()
-                        .map(node -> node.asMaster(SlotSet.EMPTY))
-                        .toList()),
-                HealthState.OUTAGE);
-        judge(formed, HealthState.OUTAGE);
-        judge(formed, HealthState.HEALTHY);
-        assertThat(timeline.judgedOutage().before(Long.MAX_VALUE)).isEmpty();
-
-        judge(formed, HealthState.OUTAGE);
-        assertThat(timeline.judgedOutage().before(Long.MAX_VALUE)).hasSize(1);
-    }
-
-    /** Shows a poll one second later, with its verdict. */
-    private void judge(ClusterTopology topology, HealthState state) {
-        DeploymentSnapshot last = moment.snapshot().get();
-        long micros = sample.nowMicros() + 1_000_000;
-        ((RecordedTimeline) sample.timeline())
-                .append(new DeploymentSnapshot(
-                        micros, topology, last.hosts(), last.nodes(), last.health(), last.probe()));
-        sample.setNow(micros + 500_000);
-        moment.pulse(1_500_000);
-        timeline.noteVerdict(state, Optional.empty());
     }
 }

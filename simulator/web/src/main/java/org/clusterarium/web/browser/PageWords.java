@@ -136,7 +136,7 @@ final class PageWords {
             Phase phase = scale.phases().get(i);
             json.begin('{')
                     .put("name", name(phase))
-                    .put("colour", SceneSvg.colour(phase.kind().colour))
+                    .put("colour", SceneSvg.colour(phase.colour()))
                     .put("width", Math.round(scale.width(i)))
                     .end('}');
         }

@@ -4,12 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.monitor.survey.SlotRounds;
 import org.clusterarium.app.engine.time.Time;
@@ -20,13 +18,11 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
-import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.observe.ChangeDetector;
-import org.clusterarium.model.observe.CoverageTime;
 import org.clusterarium.model.observe.Question;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.Surroundings;
@@ -81,7 +77,6 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private volatile Supplier<SentinelReports> sentinels = () -> SentinelReports.EMPTY;
     private volatile BooleanSupplier isHidden = () -> false;
     private volatile Supplier<String> name;
-    private long coverageMicros;
 
     /**
      * The properties of a deployment apart from its nodes.
@@ -337,30 +332,9 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         changes.stream()
                 .filter(change -> !ChangeDetector.isOwnRoleAgain(change, timeline))
                 .forEach(timeline::append);
-        int covered = snapshot.health().coveredSlots().size();
-        if (covered != latest.health().coveredSlots().size()) {
-            coverageMicros = Math.max(coverageMicros, coverageChangeMicros(snapshot, changes));
-            timeline.append(new TraceEvent.CoverageChanged(coverageMicros, covered));
-        }
         timeline.append(snapshot);
         latest = snapshot;
         listener.accept(snapshot);
         first.complete(snapshot);
-    }
-
-    /** Dates a change of the served slots back to its earliest cause: a master may have stopped before this poll. */
-    private long coverageChangeMicros(DeploymentSnapshot snapshot, List<TraceEvent> changes) {
-        boolean isLoss = snapshot.health().coveredSlots().size()
-                < latest.health().coveredSlots().size();
-        Stream<TraceEvent> stops = timeline.events(latest.timeMicros(), snapshot.timeMicros()).stream()
-                .filter(event -> isLoss
-                        && event instanceof TraceEvent.ProcessChanged change
-                        && change.state() != ProcessState.RUNNING);
-        OptionalLong byNodes = identity.kind() == DeploymentKind.REMOTE
-                ? OptionalLong.empty()
-                : CoverageTime.between(latest, snapshot, timeline);
-        return Stream.concat(changes.stream(), stops)
-                .mapToLong(TraceEvent::timeMicros)
-                .reduce(byNodes.orElse(snapshot.timeMicros()), Math::min);
     }
 }

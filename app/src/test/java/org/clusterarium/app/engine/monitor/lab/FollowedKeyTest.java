@@ -156,8 +156,7 @@ class FollowedKeyTest {
     void theTimelineOfAMasterThatIsShutDownIsNotHealthy() {
         play("redis-cli -h {1.ip} -p {1.port} shutdown nosave\nwait 1");
 
-        assertThat(Phase.of(lab.timeline(), lab.nowMicros()).getLast().kind().colour)
-                .isEqualTo(Token.DANGER);
+        assertThat(Phase.of(lab.timeline(), lab.nowMicros()).getLast().colour()).isEqualTo(Token.DANGER);
     }
 
     @Test

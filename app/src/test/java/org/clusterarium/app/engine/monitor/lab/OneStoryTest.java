@@ -90,10 +90,13 @@ class OneStoryTest {
             start(options, 1);
             ClusterNode replica = replica();
             play(options == CLUSTER ? new Fault.KillNode(replica.id()) : new Fault.KillHost("host03"), 8);
-            assertThat(phases()).hasSizeGreaterThan(1).noneMatch(kind -> kind.colour == Token.DANGER);
+            assertThat(Phase.of(lab.timeline(), lab.nowMicros()))
+                    .hasSizeGreaterThan(1)
+                    .noneMatch(phase -> phase.colour() == Token.DANGER);
 
             play(new Fault.KillNode(replica.masterId().orElseThrow()), 1);
-            assertThat(phases().getLast().colour).isEqualTo(Token.DANGER);
+            assertThat(Phase.of(lab.timeline(), lab.nowMicros()).getLast().colour())
+                    .isEqualTo(Token.DANGER);
         }
     }
 

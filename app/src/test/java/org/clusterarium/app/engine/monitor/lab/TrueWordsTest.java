@@ -62,7 +62,7 @@ class TrueWordsTest {
 
         lab.runFor(8 * SECOND);
         assertThat(standing(lab).health().findings()).noneMatch(MembershipFinding.NodeFailed.class::isInstance);
-        assertThat(phase(lab)).isEqualTo(Phase.Kind.SPLIT);
+        assertThat(phase(lab)).as("the old master refuses commands").isEqualTo(Phase.Kind.PROMOTED);
 
         play(lab, new Fault.HealPartition(), 8);
         assertThat(phase(lab)).isEqualTo(Phase.Kind.BACK);

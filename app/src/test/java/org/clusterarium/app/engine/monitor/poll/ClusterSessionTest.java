@@ -13,6 +13,7 @@ import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
 import org.clusterarium.app.engine.time.Time;
+import org.clusterarium.model.availability.Cause;
 import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -26,9 +27,9 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.Disruption;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.RecordedTimeline;
-import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.RedisProcess;
@@ -78,11 +79,10 @@ class ClusterSessionTest {
                         .isPositive()
                         .isLessThan(session.latest().timeMicros());
                 assertThat(last.version()).startsWith("redis ");
-                assertThat(session.timeline().events(0, Long.MAX_VALUE).stream()
-                                .filter(TraceEvent.CoverageChanged.class::isInstance)
-                                .map(event -> ((TraceEvent.CoverageChanged) event).coveredSlots()))
-                        .endsWith(HashSlot.COUNT)
-                        .anyMatch(covered -> covered > 0 && covered < HashSlot.COUNT);
+                assertThat(Disruption.upTo(session.timeline(), Long.MAX_VALUE))
+                        .anyMatch(outage -> outage.has(Cause.LOST)
+                                && outage.masters().contains(dead.id())
+                                && outage.slots().size() < HashSlot.COUNT);
                 Await.until(
                         "the death is known",
                         () -> nodeAt(session.latest(), dead.address()).has(NodeFlag.FAIL));
