@@ -1,5 +1,6 @@
 package org.clusterarium.model.availability;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +106,17 @@ final class Rules {
                 .map(Role::at);
         return Stream.concat(proofs.stream().map(Proof::at), replicas)
                 .reduce(Span::with)
-                .map(proofs.getFirst()::with);
+                .map(decisive(proofs)::with);
+    }
+
+    /** Clients were served until the last of several masters was lost. */
+    private static Proof decisive(List<Proof> refusals) {
+        return refusals.stream().allMatch(proof -> proof.began().isPresent())
+                ? Collections.max(
+                        refusals,
+                        Comparator.comparingLong(
+                                proof -> proof.began().orElseThrow().earliestMicros()))
+                : refusals.getFirst();
     }
 
     /** Why a master refuses clients, by its last answer or the last probes. */
