@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.check.LossForecast.ShardOutcome;
 import org.clusterarium.model.check.Situation.Split.Writes;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -103,7 +104,7 @@ final class SituationReader {
                 .filter(owner -> !shown.answers(owner.id()) && !owner.has(NodeFlag.PFAIL) && !owner.has(NodeFlag.FAIL))
                 .toList();
         boolean isUnproven = shown.health().ok()
-                && shown.refusals().isEmpty()
+                && shown.stretches().stream().noneMatch(stretch -> stretch.service() instanceof Service.Refused)
                 && unread.stream().mapToInt(owner -> owner.slots().size()).sum() == slots;
         return isUnproven
                 ? new Situation.Unread(unread.stream().map(ClusterNode::id).toList())

@@ -20,6 +20,7 @@ import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Notification;
@@ -155,6 +156,10 @@ class ProductionScenariosTest {
                 .allMatch(text -> text.startsWith("Host 10.0.0.1 is down.") && text.matches(MAY_BE_LOST));
         assertThat(run.titles().getLast())
                 .startsWith("The outage of world is over, but a risk remains: 10.0.0.1:7000 is down");
+        assertThat(run.play.snapshots())
+                .filteredOn(poll -> poll.stretches().stream().anyMatch(one -> one.service() instanceof Service.Refused))
+                .isNotEmpty()
+                .noneMatch(poll -> run.situationAt(poll) instanceof Situation.Unread);
         assertThat(run.findingsAt(55))
                 .filteredOn(PlacementFinding.MasterWithoutReplica.class::isInstance)
                 .hasSize(2);
@@ -214,6 +219,7 @@ class ProductionScenariosTest {
         assertThat(Stream.of(20, 28, 40, 60).map(second -> run.statusAt(second).state()))
                 .containsExactly(HealthState.UNKNOWN, HealthState.HEALTHY, HealthState.UNKNOWN, HealthState.HEALTHY);
         assertThat(run.services(20)).containsOnly(Service.SERVED, Service.UNKNOWN);
+        assertThat(run.situationAt(run.snapshotAt(15))).isInstanceOf(Situation.Unread.class);
         assertThat(run.services(40)).containsOnly(Service.UNKNOWN);
     }
 
@@ -336,6 +342,11 @@ class ProductionScenariosTest {
                     .filter(poll -> seconds(poll.timeMicros()) <= second)
                     .toList()
                     .getLast();
+        }
+
+        Situation situationAt(DeploymentSnapshot poll) {
+            return Situation.at(play.watched().session().timeline(), poll.timeMicros())
+                    .orElseThrow();
         }
 
         Stream<Service> services(int second) {
