@@ -150,7 +150,9 @@ class WatchedOutagesTest {
 
             pair.send(0, "CLIENT", "UNPAUSE");
             Await.until("the pause has ended", () -> !session.latest().isPaused(old));
-            assertThat(findings(session)).anyMatch(ReplicationFinding.SplitMasters.class::isInstance);
+            Await.until(
+                    "further answers prove the split brain",
+                    () -> findings(session).stream().anyMatch(ReplicationFinding.SplitMasters.class::isInstance));
         }
     }
 
