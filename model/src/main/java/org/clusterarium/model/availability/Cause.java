@@ -28,6 +28,11 @@ public enum Cause {
         return this != ACL_READS && this != CONNECTIONS;
     }
 
+    /** Whether the keys get no answer but an error, also to reads and on open connections. */
+    public boolean stopsAnswers() {
+        return this == LOST || this == NO_MASTER || this == LOADING || this == BUSY || this == CLUSTER_DOWN;
+    }
+
     /** Whether only a probe shows it. Answers of the master before that probe do not prove its absence. */
     public boolean isProbed() {
         return this == PAUSED || this == ACL || this == ACL_READS;

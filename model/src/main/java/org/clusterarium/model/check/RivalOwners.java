@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * The reachable masters that claim the same slots (split brain).
+ * The reachable masters that claim the same slots, for drawing their claims. Only the ledger tells whether both accept writes.
  *
  * @param slots the disputed slots of each master, from the lowest config epoch to the highest; empty if there are no rivals
  */
@@ -109,18 +109,6 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
     /** All slots with several owners. */
     public SlotSet disputed() {
         return SlotSet.union(slots.values().stream());
-    }
-
-    /** The slots with several owners, without those whose outdated owner refuses commands, as it does when it is cut off. The newer owner alone serves those. */
-    public SlotSet writtenTwice(DeploymentSnapshot snapshot) {
-        return SlotSet.union(slots.entrySet().stream()
-                .filter(rival -> isOutdated(rival.getKey())
-                        && !snapshot.saysClusterDown(rival.getKey())
-                        && snapshot.topology()
-                                .node(rival.getKey())
-                                .filter(snapshot::isCutOff)
-                                .isEmpty())
-                .map(Map.Entry::getValue));
     }
 
     /** The topology for display, in which each rival also has the disputed slots that it claims. */

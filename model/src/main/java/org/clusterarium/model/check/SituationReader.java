@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.clusterarium.model.availability.Cause;
 import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.check.LossForecast.ShardOutcome;
 import org.clusterarium.model.check.Situation.Split.Writes;
@@ -79,11 +80,25 @@ final class SituationReader {
         if (!holes.isEmpty()) {
             return new Situation.Unassigned(holes);
         }
-        int refused = HashSlot.COUNT - shown.health().coveredSlots().size();
+        int refused = shown.slotsWith(service ->
+                        service instanceof Service.Refused it && it.cause().stopsAnswers())
+                .size();
         if (refused > 0) {
-            return whenSlotsUncovered(refused);
+            return new Situation.Refused(refused);
         }
-        List<NodeId> refusing = List.copyOf(shown.refusals().keySet());
+        SlotSet unknown = shown.slotsWith(Service.UNKNOWN::equals);
+        List<NodeId> unread = topology.owners().stream()
+                .filter(owner -> !shown.answers(owner.id())
+                        && !owner.slots().and(unknown).isEmpty())
+                .map(ClusterNode::id)
+                .toList();
+        if (!unread.isEmpty()) {
+            return new Situation.Unread(unread);
+        }
+        List<NodeId> refusing = shown.refusingMasters().entrySet().stream()
+                .filter(master -> master.getValue() != Cause.ACL_READS)
+                .map(Map.Entry::getKey)
+                .toList();
         if (!refusing.isEmpty()) {
             return new Situation.ReadOnly(refusing);
         }
@@ -98,19 +113,6 @@ final class SituationReader {
                 .orElseGet(this::whenAllSlotsServed);
     }
 
-    /** The slots of a master that is silent only to this program may still be served. */
-    private Situation whenSlotsUncovered(int slots) {
-        List<ClusterNode> unread = topology.owners().stream()
-                .filter(owner -> !shown.answers(owner.id()) && !owner.has(NodeFlag.PFAIL) && !owner.has(NodeFlag.FAIL))
-                .toList();
-        boolean isUnproven = shown.health().ok()
-                && shown.stretches().stream().noneMatch(stretch -> stretch.service() instanceof Service.Refused)
-                && unread.stream().mapToInt(owner -> owner.slots().size()).sum() == slots;
-        return isUnproven
-                ? new Situation.Unread(unread.stream().map(ClusterNode::id).toList())
-                : new Situation.Refused(slots);
-    }
-
     private Situation split(RivalOwners rivals) {
         List<NodeId> byEpoch = List.copyOf(rivals.slots().keySet());
         NodeId older = byEpoch.getFirst();
@@ -122,7 +124,7 @@ final class SituationReader {
                 .skip(1)
                 .max(Comparator.comparingInt(other -> other.getValue().and(own).size()))
                 .orElseThrow();
-        boolean bothWrite = shown.health().ok() && shown.acceptsWrites(older) && shown.acceptsWrites(rival.getKey());
+        boolean bothWrite = shown.rivals().containsAll(List.of(older, rival.getKey()));
         Writes writes = isCutOff ? Writes.REFUSED : bothWrite ? Writes.ACCEPTED : Writes.UNKNOWN;
         return new Situation.Split(older, rival.getKey(), rival.getValue().and(own), writes);
     }

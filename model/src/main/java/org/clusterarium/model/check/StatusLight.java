@@ -3,13 +3,11 @@ package org.clusterarium.model.check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
-import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.model.topology.NodeId;
 
 /**
  * A status light shown in lesson experiments: a yes/no question about a deployment and its answer at one moment.
@@ -55,9 +53,10 @@ public record StatusLight(Question question, Answer answer, long figure) {
             boolean agreed = BeliefMatrix.isAgreed(snapshot.views());
             lights.add(new StatusLight(Question.AGREED, hasViews ? Answer.of(agreed) : Answer.UNKNOWN, 0));
         } else if (!snapshot.sentinels().isEmpty()) {
-            boolean isSplit = isSplit(snapshot);
-            Answer sole = writableMasters(snapshot) == 0 ? Answer.UNKNOWN : Answer.of(!isSplit);
-            lights.add(new StatusLight(Question.SOLE_MASTER, sole, isSplit ? writableMasters(snapshot) : 0));
+            int rivals = snapshot.rivals().size();
+            boolean isKnown = rivals > 0 || snapshot.services().contains(Service.SERVED);
+            lights.add(
+                    new StatusLight(Question.SOLE_MASTER, isKnown ? Answer.of(rivals == 0) : Answer.UNKNOWN, rivals));
         }
         if (!snapshot.probe().equals(ProbeReport.NONE)) {
             addWrites(snapshot, lights);
@@ -75,24 +74,6 @@ public record StatusLight(Question question, Answer answer, long figure) {
                 .filter(light -> light.question() == Question.WRITES_KEPT && light.answer() != Answer.UNKNOWN)
                 .mapToLong(StatusLight::figure)
                 .findFirst();
-    }
-
-    /** Whether the Sentinels have replaced a master that still takes writes. */
-    public static boolean isSplit(DeploymentSnapshot snapshot) {
-        int watched = snapshot.sentinels().masterNames().size();
-        return !snapshot.topology().has(Capability.SLOTS) && watched > 0 && writableMasters(snapshot) > watched;
-    }
-
-    /** A planned failover pauses the old master. The client of a lab feels that a second before a poll can prove it. */
-    private static boolean holdsProbeBack(NodeId master, DeploymentSnapshot snapshot) {
-        NodeStatus status = snapshot.nodes().get(master);
-        return snapshot.probe().isDown() && status != null && status.obstacles().contains(WriteObstacle.CLIENTS_WAIT);
-    }
-
-    private static long writableMasters(DeploymentSnapshot snapshot) {
-        return snapshot.topology().masters().stream()
-                .filter(master -> snapshot.acceptsWrites(master.id()) && !holdsProbeBack(master.id(), snapshot))
-                .count();
     }
 
     private static void addWrites(DeploymentSnapshot snapshot, List<StatusLight> lights) {

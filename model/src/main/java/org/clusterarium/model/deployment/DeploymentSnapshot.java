@@ -138,6 +138,25 @@ public record DeploymentSnapshot(
         return stretches.stream().map(Stretch::service).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
+    /** The slots of the stretches whose service meets a condition. */
+    public SlotSet slotsWith(Predicate<Service> condition) {
+        return SlotSet.union(
+                stretches.stream().filter(one -> condition.test(one.service())).map(Stretch::slots));
+    }
+
+    /** The masters that run and refuse clients, as the ledger has proven, each with its first cause. */
+    public Map<NodeId, Cause> refusingMasters() {
+        Map<NodeId, Cause> all = new LinkedHashMap<>();
+        for (Service service : services()) {
+            if (service instanceof Service.Refused(Cause cause, Optional<NodeId> master)
+                    && cause != Cause.LOST
+                    && cause != Cause.READ_ONLY) {
+                master.ifPresent(id -> all.putIfAbsent(id, cause));
+            }
+        }
+        return all;
+    }
+
     /** The masters that accept writes for the same keys as another one, as the ledger has proven. */
     public Set<NodeId> rivals() {
         return stretches.stream()

@@ -53,7 +53,8 @@ public enum Condition {
     /** A former master has become a replica. */
     DEMOTED(
             "demoted",
-            sight -> sight.happened(TraceEvent.BecameReplica.class::isInstance) && !StatusLight.isSplit(sight.now())),
+            sight -> sight.happened(TraceEvent.BecameReplica.class::isInstance)
+                    && sight.now().rivals().isEmpty()),
     /** All Sentinels name the same new master. */
     SWITCHED("switched", LabState::haveSwitched),
     /** Nothing is missing, and lost writes are counted. */

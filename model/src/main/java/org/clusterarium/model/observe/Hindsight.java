@@ -32,8 +32,9 @@ public final class Hindsight {
     public static List<DeploymentSnapshot> ofLogs(List<DeploymentSnapshot> states) {
         Hindsight hindsight = new Hindsight();
         return states.stream()
-                .map(state ->
-                        state.withStretches(hindsight.judge(asAnswers(state), 0).stretches()))
+                .map(state -> state.withStretches(hindsight
+                        .judge(asAnswers(state), hasHang(state) ? state.timeMicros() : 0)
+                        .stretches()))
                 .toList();
     }
 
@@ -65,13 +66,22 @@ public final class Hindsight {
         return state.withNodes(answers);
     }
 
+    /** A master that hangs logs nothing, so the others miss it only some time after it has stopped. */
+    private static boolean hasHang(DeploymentSnapshot state) {
+        return state.topology().masters().stream().anyMatch(master -> isMissed(master) && state.answers(master.id()));
+    }
+
+    private static boolean isMissed(ClusterNode node) {
+        return node.has(NodeFlag.PFAIL) || node.has(NodeFlag.FAIL);
+    }
+
     private static NodeStatus answer(ClusterNode node, NodeStatus status, DeploymentSnapshot state) {
         if (!status.reachable()) {
             return status.silent(ProcessState.KILLED);
         }
-        boolean isMissed = node.has(NodeFlag.PFAIL) || node.has(NodeFlag.FAIL);
+
         // the master of such a replica is in no log, so nothing is known about its keys
-        if (isMissed || node.isReplica() && node.masterId().isEmpty()) {
+        if (isMissed(node) || node.isReplica() && node.masterId().isEmpty()) {
             return status.silent(ProcessState.UNKNOWN);
         }
         return node.slots().minus(state.health().coveredSlots()).isEmpty()

@@ -28,7 +28,11 @@ final class MasterChooser {
                 .filter(master -> picture.topology().isServing(master)
                         && !master.id().equals(replica.id())
                         && !except.equals(Optional.of(master.id())))
-                .min(afterSplit
+                .min(Comparator.comparing(
+                                ClusterNode::id,
+                                RivalMasters.sameDataFirst(
+                                        picture.topology(), picture.watching().reports(), replica.id()))
+                        .thenComparing(afterSplit)
                         .thenComparing(master -> picture.hostOf(master).equals(host))
                         .thenComparing(
                                 master -> replicas(picture, master, replica).size())

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
@@ -110,7 +111,7 @@ final class Member {
 
     /** Returns the member's status, without metrics: logs contain none. */
     NodeStatus status(boolean isMasterDown) {
-        return new NodeStatus(
+        NodeStatus status = new NodeStatus(
                 id,
                 ProcessState.UNKNOWN,
                 !isSilent,
@@ -123,5 +124,6 @@ final class Member {
                 !isSilent && !isLinkDown && !isMasterDown,
                 version,
                 false);
+        return isRefusing && !isReplica && !isSilent ? status.with(WriteObstacle.CLUSTER_DOWN) : status;
     }
 }

@@ -135,10 +135,12 @@ final class DisruptionReader {
         boolean hasEvents =
                 !(stretch.service() instanceof Service.Refused(Cause cause, Optional<NodeId> _) && cause.isProbed())
                         && !stretch.service().equals(Service.UNKNOWN);
+        boolean isLoss = stretch.service() instanceof Service.Refused refused && refused.cause() == Cause.LOST;
         long likely =
                 timeline.events(Math.clamp(span.earliestMicros(), firstMicros, latest), latest + 1).reversed().stream()
-                        .filter(event -> hasEvents
-                                && changed(event).filter(masters::contains).isPresent())
+                        .filter(event -> hasEvents && (!isLoss || ProcessStory.takesNodesAway(event)))
+                        .filter(event ->
+                                changed(event).filter(masters::contains).isPresent())
                         .mapToLong(TraceEvent::timeMicros)
                         .findFirst()
                         .orElse(latest);

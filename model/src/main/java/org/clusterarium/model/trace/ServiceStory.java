@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -26,9 +25,6 @@ final class ServiceStory {
 
     /** At the end of a failover the masters come back one after the other, which is not worth a step. */
     private static final long LASTING_MICROS = 1_000_000;
-
-    private static final Set<Cause> STOPS_ANSWERS =
-            Set.of(Cause.LOST, Cause.NO_MASTER, Cause.CLUSTER_DOWN, Cause.LOADING, Cause.BUSY);
 
     private final Timeline timeline;
     private final List<Disruption> disruptions;
@@ -106,7 +102,7 @@ final class ServiceStory {
                 - SlotSet.union(lastingAt(micros).stream()
                                 .filter(one -> hasSlots
                                         && one.cause()
-                                                .filter(STOPS_ANSWERS::contains)
+                                                .filter(Cause::stopsAnswers)
                                                 .isPresent())
                                 .map(Disruption::slots))
                         .size();

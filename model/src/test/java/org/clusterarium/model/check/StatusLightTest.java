@@ -9,6 +9,10 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.availability.Service;
+import org.clusterarium.model.availability.Shard;
+import org.clusterarium.model.availability.Span;
+import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.check.StatusLight.Answer;
 import org.clusterarium.model.check.StatusLight.Question;
 import org.clusterarium.model.deployment.ClusterHealth;
@@ -17,7 +21,6 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProbeReport.Outage;
 import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Sentinels;
@@ -105,28 +108,17 @@ class StatusLightTest {
         assertThat(StatusLight.of(servers(before, ONE))).contains(new StatusLight(Question.WRITES_KEPT, Answer.YES, 0));
     }
 
-    @Test
-    void anOldMasterAtWhichTheClientWaitsMakesNoSplitBrain() {
-        ProbeReport waiting = new ProbeReport(
-                9,
-                1,
-                OptionalLong.empty(),
-                List.of(new ProbeReport.Outage(SlotSet.ALL.ranges().getFirst(), 0, OptionalLong.empty())));
-        for (ProbeReport probe : List.of(waiting, ProbeReport.NONE)) {
-            DeploymentSnapshot two = servers(probe, ONE, TWO)
-                    .with(new Sentinels(3).reports())
-                    .withObstacle(
-                            WriteObstacle.CLIENTS_WAIT, status -> status.id().equals(ONE));
-            assertThat(StatusLight.isSplit(two)).isEqualTo(!probe.isDown());
-        }
+    private static DeploymentSnapshot judged(DeploymentSnapshot poll, Service service) {
+        return poll.with(new Sentinels(3).reports())
+                .withStretches(List.of(
+                        new Stretch(new Shard(1, "shop", List.of(ONE, TWO)), SlotSet.ALL, service, Span.at(0))));
     }
 
     @Test
     void aMasterThatSentinelsHaveReplacedAndThatStillTakesWritesIsReported() {
-        DeploymentSnapshot two = servers(ProbeReport.NONE, ONE, TWO).with(new Sentinels(3).reports());
-        DeploymentSnapshot one = servers(ProbeReport.NONE, ONE).with(new Sentinels(3).reports());
+        DeploymentSnapshot two = judged(servers(ProbeReport.NONE, ONE, TWO), new Service.Contested(ONE, TWO));
+        DeploymentSnapshot one = judged(servers(ProbeReport.NONE, ONE, TWO), Service.SERVED);
 
-        assertThat(StatusLight.isSplit(two)).isTrue();
         assertThat(StatusLight.of(two)).contains(new StatusLight(Question.SOLE_MASTER, Answer.NO, 2));
         assertThat(StatusLight.of(one)).contains(new StatusLight(Question.SOLE_MASTER, Answer.YES, 0));
     }

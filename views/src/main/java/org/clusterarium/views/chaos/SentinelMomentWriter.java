@@ -1,13 +1,18 @@
 package org.clusterarium.views.chaos;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.StatusLight;
+import org.clusterarium.model.availability.Cause;
+import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
@@ -47,26 +52,30 @@ final class SentinelMomentWriter {
 
     MomentSentence write(Timeline timeline, DeploymentSnapshot shown, long nowMicros, NodeNames names) {
         List<String> masters = answering(shown, true, names);
-        if (StatusLight.isSplit(shown)) {
-            return new MomentSentence(
-                    messages.get(
-                            "moment.group.split",
-                            masters.size(),
-                            String.join(masters.size() == 2 ? messages.get("moment.and") : ", ", masters)),
-                    endOfSplit(shown, names));
+        for (Service service : shown.sentinels().isEmpty() ? Set.<Service>of() : shown.services()) {
+            if (service instanceof Service.Contested(NodeId one, NodeId other)) {
+                List<ClusterNode> rivals = shown.topology().nodes().stream()
+                        .filter(node -> List.of(one, other).contains(node.id()))
+                        .toList();
+                String both = rivals.stream()
+                        .map(node -> names.of(node.id()))
+                        .collect(Collectors.joining(messages.get("moment.and")));
+                return new MomentSentence(
+                        messages.get("moment.group.split", both), endOfSplit(rivals, shown.sentinels(), names));
+            }
         }
+        Set<NodeId> refusingMasters = refusingMasters(shown);
         Optional<ClusterNode> lost = shown.topology().masters().stream()
                 .filter(master -> !shown.answers(master.id())
                         && (!shown.topology().replicasOf(master.id()).isEmpty() || isNamedBySentinels(master, shown)))
                 // a master that refuses the polls still runs, and only Sentinels would replace it
-                .filter(master -> !shown.refusals().containsKey(master.id())
+                .filter(master -> !refusingMasters.contains(master.id())
                         || !shown.sentinels().isEmpty())
                 .findFirst();
         if (lost.isPresent()) {
             return ofLost(lost.get(), timeline, shown, nowMicros, names);
         }
-        List<String> refusing =
-                shown.refusals().keySet().stream().map(names::of).toList();
+        List<String> refusing = refusingMasters.stream().map(names::of).toList();
         if (!refusing.isEmpty()) {
             String refusal = messages.get("moment.readOnly", String.join(", ", refusing), refusing.size());
             return new MomentSentence(
@@ -81,11 +90,18 @@ final class SentinelMomentWriter {
             // show Sentinel events only if a master is cut off: the cut of another host starts no failover
             return hasMaster(cutOff, shown)
                     ? new MomentSentence(
-                            lastSentinelSentence(timeline, shown, nowMicros).orElse(cut),
+                            lastSentinelSentence(timeline, shown, nowMicros, _ -> true)
+                                    .orElse(cut),
                             afterAnySplitVote(timeline, shown, nowMicros))
                     : new MomentSentence(cut, served(shown, masters, names).now());
         }
         return served(shown, masters, names);
+    }
+
+    private static Set<NodeId> refusingMasters(DeploymentSnapshot shown) {
+        Map<NodeId, Cause> refusing = new LinkedHashMap<>(shown.refusingMasters());
+        refusing.values().removeIf(cause -> cause == Cause.ACL_READS);
+        return refusing.keySet();
     }
 
     private static boolean isNamedBySentinels(ClusterNode master, DeploymentSnapshot shown) {
@@ -117,22 +133,21 @@ final class SentinelMomentWriter {
     }
 
     /** What a Sentinel has published last in the latest story, as a sentence. */
-    private Optional<String> lastSentinelSentence(Timeline timeline, DeploymentSnapshot shown, long nowMicros) {
+    private Optional<String> lastSentinelSentence(
+            Timeline timeline, DeploymentSnapshot shown, long nowMicros, Predicate<ParsedSentinelEvent> isWanted) {
         List<StorySentence> sentences = formatter.sentences(
-                FailoverStory.latest(timeline, nowMicros).map(SentinelMomentWriter::ofSentinels), shown);
+                FailoverStory.latest(timeline, nowMicros).map(story -> ofSentinels(story, isWanted)), shown);
         return sentences.isEmpty()
                 ? Optional.empty()
                 : Optional.of(sentences.getLast().text() + messages.get("moment.stop"));
     }
 
     /** What the Sentinels will do about two masters. They keep the one that they name, which need not be the newer one. */
-    private String endOfSplit(DeploymentSnapshot shown, NodeNames names) {
-        SentinelReports reports = shown.sentinels();
+    private String endOfSplit(List<ClusterNode> rivals, SentinelReports reports, NodeNames names) {
         if (reports.answering().isEmpty()) {
             return messages.get("moment.group.split.unasked");
         }
-        return shown.topology().masters().stream()
-                .filter(master -> shown.answers(master.id()))
+        return rivals.stream()
                 .flatMap(master -> reports.demoting(master.address()).stream())
                 .max(Comparator.comparingLong(MasterReport::configEpoch)
                         .thenComparing(report -> report.failoverState().isEmpty()))
@@ -159,12 +174,17 @@ final class SentinelMomentWriter {
                 .toList();
     }
 
-    private static FailoverStory ofSentinels(FailoverStory story) {
+    /** False for an event about a server of another master of these Sentinels. */
+    private static boolean mayConcern(ParsedSentinelEvent news, String name, SentinelReports reports) {
+        return news.subject().flatMap(reports::nameOf).orElse(name).equals(name);
+    }
+
+    private static FailoverStory ofSentinels(FailoverStory story, Predicate<ParsedSentinelEvent> isWanted) {
         return new FailoverStory(
                 story.startMicros(),
                 story.steps().stream()
                         .filter(step -> step.news()
-                                .filter(SentinelMomentWriter::concernsMaster)
+                                .filter(isWanted.and(SentinelMomentWriter::concernsMaster))
                                 .isPresent())
                         .toList());
     }
@@ -208,7 +228,7 @@ final class SentinelMomentWriter {
         }
         boolean isUnnoticed = reports.leading(watched.get()).stream()
                 .allMatch(opinion -> opinion.master().instance().state() == DownState.UP);
-        return lastSentinelSentence(timeline, shown, nowMicros)
+        return lastSentinelSentence(timeline, shown, nowMicros, news -> mayConcern(news, watched.get(), reports))
                 .map(now -> new MomentSentence(now, afterSplitVote(timeline, reports, watched.get(), nowMicros)))
                 .orElseGet(() -> new MomentSentence(silent, isUnnoticed ? messages.get("moment.group.waiting") : ""));
     }
@@ -226,7 +246,7 @@ final class SentinelMomentWriter {
         boolean isUndecided = FailoverStory.latest(timeline, nowMicros).stream()
                 .flatMap(story -> story.steps().stream())
                 .filter(step -> step.news()
-                        .filter(news -> OF_ELECTION.contains(news.event()))
+                        .filter(news -> OF_ELECTION.contains(news.event()) && mayConcern(news, name, reports))
                         .isPresent())
                 .reduce((earlier, later) -> later)
                 .filter(last -> last.news().orElseThrow().event().equals("+try-failover")
@@ -245,14 +265,14 @@ final class SentinelMomentWriter {
         SentinelReports sentinels = shown.sentinels();
         List<NodeId> named =
                 sentinels.namedMasters().stream().map(AddressId::of).toList();
-        if (sentinels.masterNames().size() != 1
-                || !named.containsAll(shown.refusals().keySet())) {
+        if (sentinels.masterNames().size() != 1 || !named.containsAll(refusingMasters(shown))) {
             return Optional.empty();
         }
         return sentinels.masterNames().stream()
                 .flatMap(name -> sentinels.leading(name).stream())
                 .map(opinion -> AddressId.of(opinion.master().instance().address()))
-                .filter(master -> shown.answers(master) && !shown.refusals().containsKey(master))
+                .filter(master ->
+                        shown.answers(master) && !refusingMasters(shown).contains(master))
                 .filter(master -> shown.topology()
                         .node(master)
                         .filter(ClusterNode::isMaster)

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.NodeId;
@@ -60,9 +61,10 @@ final class BarFigures {
         frameSides.sort(Comparator.naturalOrder());
         DeploymentSnapshot snapshot = moment.snapshot();
         RivalOwners rivals = RivalOwners.of(snapshot);
-        SlotSet disputed = rivals.writtenTwice(snapshot);
+        SlotSet disputed = snapshot.slotsWith(Service.Contested.class::isInstance);
         SlotSet unowned = SlotSet.ALL;
-        Set<NodeId> proven = snapshot.refusals().keySet();
+        Set<NodeId> proven = snapshot.refusingMasters().keySet();
+        SlotSet unknown = snapshot.slotsWith(Service.UNKNOWN::equals);
         Map<SlotSet, Phrase> refusing = new LinkedHashMap<>();
         for (Actor actor : actors) {
             if (actor.slots().isEmpty()) {
@@ -73,7 +75,13 @@ final class BarFigures {
             Refusal refusal = refusals.get(actor.id());
             // a master that refuses the polls counts as down, although it answers
             boolean answers = snapshot.refusesLogin(actor.id()) || proven.contains(actor.id());
-            if (actor.isDown() && (actor.role().isTrouble() || !answers)) {
+            // a lab knows of a halt before the next poll
+            boolean isDoubted = actor.isDown()
+                    && !snapshot.process(actor.id()).isHalted()
+                    && own.minus(unknown).isEmpty();
+            if (isDoubted && !answers) {
+                shown(own).forEach(range -> hatch(range, words.phrase(Token.TEXT, "bar.silent", actor.name()), false));
+            } else if (!isDoubted && actor.isDown() && (actor.role().isTrouble() || !answers)) {
                 refusing.put(
                         own,
                         words.phrase(
@@ -87,7 +95,7 @@ final class BarFigures {
         refusing.putIfAbsent(Refusal.slotsWithUnreadableKeys(moment), words.phrase(Token.TEXT, "bar.unreadable"));
         refusing.put(unowned, words.phrase(Token.TEXT, "bar.noMaster"));
         refusing.put(disputed, words.phrase(Token.TEXT, "bar.split"));
-        refusing.forEach((slots, reason) -> shown(slots).forEach(range -> refused(range, reason)));
+        refusing.forEach((slots, reason) -> shown(slots).forEach(range -> hatch(range, reason, true)));
         focus.heat().ifPresent(this::heat);
         planned.forEach(range -> outline(range, 4));
         shown(focus.slots()).forEach(this::selection);
@@ -115,14 +123,19 @@ final class BarFigures {
         label(range, box, Token.ON_COLOUR).ifPresent(figures::add);
     }
 
-    private void refused(SlotRange range, Phrase reason) {
+    /** @param isProven whether clients are refused; otherwise only this program gets no answer, which is not red */
+    private void hatch(SlotRange range, Phrase reason, boolean isProven) {
+        Token ink = isProven ? Token.DANGER : Token.WARN;
         Box box = piece(range, MIN_TROUBLE_WIDTH);
         // unreadable slots lie inside a range that has a label, and half a number would be a wrong one
         figures.removeIf(figure -> figure instanceof Figure.Text text
                 && text.box().left() < box.right()
                 && box.left() < text.box().right());
-        figures.add(new Rect(box, CORNER, Style.line(Ink.of(Token.DANGER), 1).on(Ink.of(Token.DANGER_SURFACE))));
-        figures.add(new Hatch(box, new Ink(Token.DANGER, 0.35)));
+        figures.add(new Rect(
+                box,
+                CORNER,
+                Style.line(Ink.of(ink), 1).on(Ink.of(isProven ? Token.DANGER_SURFACE : Token.WARN_SURFACE))));
+        figures.add(new Hatch(box, new Ink(ink, 0.35)));
         // the reason matters more than the numbers
         Optional<Figure.Text> why = words.fit(reason, Face.BOLD, inside(box), 1);
         why.ifPresent(figures::add);

@@ -3,12 +3,11 @@ package org.clusterarium.views.scene;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.clusterarium.model.availability.Cause;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
-import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -32,12 +31,13 @@ public enum Refusal {
     /** The client of a lab is refused, and no node tells why. */
     UNEXPLAINED;
 
-    /** The masters that refuse writes, each with one reason. The reasons that polls prove come first; findings add further masters. */
+    /** The masters that refuse writes, each with one reason. Those of the ledger come first; findings add what concerns only some keys or clients. */
     public static Map<NodeId, Refusal> at(DeploymentSnapshot snapshot, List<Finding> findings) {
         Map<NodeId, Refusal> all = new HashMap<>();
-        snapshot.refusals().forEach((master, obstacle) -> all.put(master, of(obstacle)));
+        snapshot.refusingMasters().forEach((master, cause) -> all.put(master, of(cause)));
         for (ClusterNode master : snapshot.topology().masters()) {
-            if (snapshot.answers(master.id()) && (isUncovered(master, snapshot) || snapshot.isCutOff(master))) {
+            if (snapshot.answers(master.id()) && (snapshot.saysClusterDown(master.id()) || snapshot.isCutOff(master))) {
+                // also a master whose slots its successor serves
                 all.put(master.id(), CLUSTER_DOWN);
             } else if (snapshot.isStoppedByDisk(master.id())) {
                 // also a master that Sentinels have replaced: it stays one until it can save
@@ -71,34 +71,25 @@ public enum Refusal {
                                                 .contains(outage.slots().first())));
     }
 
-    private static boolean isUncovered(ClusterNode master, DeploymentSnapshot snapshot) {
-        return !snapshot.health().equals(ClusterHealth.UNKNOWN)
-                && !master.slots().isEmpty()
-                && snapshot.health().coveredSlots().and(master.slots()).isEmpty();
-    }
-
-    static Refusal of(WriteObstacle proven) {
+    static Refusal of(Cause proven) {
         return switch (proven) {
+            case CLUSTER_DOWN -> CLUSTER_DOWN;
             case MEMORY -> MEMORY;
             case REPLICAS -> REPLICAS;
-            case APPEND_ONLY_FILE, MISCONF -> DISK;
+            case DISK -> DISK;
             case PAUSED -> PAUSED;
-            case NO_CONNECTIONS -> CONNECTIONS;
+            case CONNECTIONS -> CONNECTIONS;
             case ACL -> ACL;
-            default -> COMMANDS;
+            case ACL_READS -> ACL_READS;
+            case READ_ONLY -> READ_ONLY;
+            case LOST, NO_MASTER, LOADING, BUSY -> COMMANDS;
         };
     }
 
     private static void add(Finding finding, Map<NodeId, Refusal> all) {
         switch (finding) {
-            case ServiceFinding.MemoryFull it -> all.putIfAbsent(it.master(), MEMORY);
-            case ServiceFinding.TooFewReplicas it -> all.putIfAbsent(it.master(), REPLICAS);
-            case ServiceFinding.AclRefusesReads it -> all.putIfAbsent(it.master(), ACL_READS);
             case SlotFinding.MigrationTargetLost it -> all.putIfAbsent(it.source(), MISDIRECTS);
             case SlotFinding.KeysHidden it -> all.putIfAbsent(it.node(), HIDES);
-            case ServiceFinding.ClientsPaused it -> all.putIfAbsent(it.master(), PAUSED);
-            case ServiceFinding.DiskRefused it when it.refusesWrites() -> all.putIfAbsent(it.node(), DISK);
-            case ServiceFinding.RefusesCommands it when it.isServing() -> all.putIfAbsent(it.node(), COMMANDS);
             case ServiceFinding.WritesDenied it -> it.masters().forEach(master -> all.putIfAbsent(master, READ_ONLY));
             default -> {}
         }

@@ -12,7 +12,6 @@ import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
@@ -188,7 +187,7 @@ final class ServerActors {
     }
 
     private Optional<Phrase> troubleNote(ClusterNode node) {
-        if (rivals.isOutdated(node.id()) || isSplit(node) && node.isMaster() && !isDown(node)) {
+        if (snapshot.rivals().contains(node.id()) && !isDown(node) && (!hasBus() || rivals.isOutdated(node.id()))) {
             return Optional.of(words.phrase(Token.DANGER, "note.split"));
         }
         if (snapshot.isCutOff(node)) {
@@ -196,14 +195,6 @@ final class ServerActors {
         }
         return (hasBus() ? clusterFailureNote(node) : sentinelFailureNote(node))
                 .or(() -> Optional.of(node).filter(this::isDown).map(this::downNote));
-    }
-
-    /** Whether the node is part of a split brain. Without Sentinels, only a check's finding shows that two masters belong together. */
-    private boolean isSplit(ClusterNode node) {
-        return StatusLight.isSplit(snapshot)
-                || moment.findings().stream()
-                        .anyMatch(finding -> finding instanceof ReplicationFinding.SplitMasters split
-                                && split.masters().contains(node.id()));
     }
 
     private Optional<Phrase> clusterFailureNote(ClusterNode node) {
@@ -285,7 +276,7 @@ final class ServerActors {
         }
         Optional<Refusal> refusal = status(node)
                 .filter(known -> !known.reachable())
-                .flatMap(known -> known.obstacles().stream().findFirst())
+                .flatMap(known -> known.causes().stream().findFirst())
                 .map(Refusal::of);
         if (refusal.isPresent()) {
             return words.phrase(Token.DANGER, refusal.get().key() + ".note");

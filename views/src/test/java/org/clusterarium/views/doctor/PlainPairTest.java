@@ -117,13 +117,14 @@ class PlainPairTest {
     void storyHeadlineAndPictureNameASplitBrain() {
         String sentence = "Split brain: 10.0.0.1:6379 and 10.0.0.2:6379 both accept writes";
         DeploymentSnapshot split = at(4, MASTER, PROMOTED);
+        List<String> story = story(at(1, MASTER, REPLICA), at(2, MASTER, PROMOTED), at(3, MASTER, PROMOTED), split);
         HealthVerdict standing = new HealthVerdict(
                 Health.of(List.of(SPLIT), Health.Circumstances.DEFAULT),
                 AlarmSuppression.NONE,
                 false,
                 OptionalLong.empty());
         Moment moment = new Moment(
-                split,
+                timeline.snapshotAt(4),
                 2,
                 List.of(),
                 LastingFaults.NONE,
@@ -137,8 +138,7 @@ class PlainPairTest {
                 Optional.empty());
         Viewport screen = new Viewport(1280, 520, Locale.ENGLISH, false, false);
 
-        assertThat(story(at(1, MASTER, REPLICA), at(2, MASTER, PROMOTED), at(3, MASTER, PROMOTED), split))
-                .containsExactly(sentence);
+        assertThat(story).containsExactly(sentence);
         assertThat(new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing, NodeNames.of(split)))
                 .isEqualTo(sentence);
         assertThat(new LiveScene(moment, Focus.NONE, screen).actors())

@@ -18,16 +18,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
-import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -41,6 +40,7 @@ import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Band;
 import org.clusterarium.views.scene.Figure.Hatch;
+import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.topology.TopologyViewModel;
 import org.junit.jupiter.api.Test;
 
@@ -171,10 +171,7 @@ class LiveSceneTest {
 
     @Test
     void slotsThatRefuseWritesAreHatchedWithTheReason() {
-        List<Finding> findings =
-                List.of(new ServiceFinding.MemoryFull(HOST01_6381, 1), new ServiceFinding.TooFewReplicas(HOST03_6381));
-        picture.setChecks(() -> findings, OptionalLong::empty);
-        LiveScene scene = at(KILL - 1);
+        LiveScene scene = refusing(Map.of(HOST01_6381, WriteObstacle.MEMORY, HOST03_6381, WriteObstacle.REPLICAS));
 
         assertThat(hatched(scene)).isEqualTo(2);
         assertThat(Scenes.texts(scene))
@@ -320,10 +317,32 @@ class LiveSceneTest {
         assertThat(bar.shown()).isEqualTo(Focus.ALL_SLOTS);
     }
 
+    private LiveScene refusing(Map<NodeId, WriteObstacle> obstacles) {
+        at(KILL - 1);
+        DeploymentSnapshot now = picture.moment().snapshot().get();
+        Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(now.nodes());
+        obstacles.forEach((master, obstacle) -> nodes.computeIfPresent(master, (_, status) -> status.with(obstacle)));
+        return of(new Testimony().judge(now.withNodes(nodes)), LastingFaults.NONE);
+    }
+
+    @Test
+    void theSlotsOfAMasterThatIsSilentOnlyToThisProgramAreNotRed() {
+        at(KILL - 1);
+        DeploymentSnapshot now = picture.moment().snapshot().get();
+        Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(now.nodes());
+        nodes.computeIfPresent(HOST01_6381, (_, status) -> status.silent(ProcessState.UNKNOWN));
+
+        assertThat(of(new Testimony().judge(now.withNodes(nodes)), LastingFaults.NONE)
+                        .figures())
+                .filteredOn(Figure.Hatch.class::isInstance)
+                .singleElement()
+                .asString()
+                .contains(Token.WARN.name());
+    }
+
     @Test
     void slotsThatRefuseReadsAreHatchedToo() {
-        picture.setChecks(() -> List.of(new ServiceFinding.AclRefusesReads(HOST01_6381)), OptionalLong::empty);
-        LiveScene scene = at(KILL - 1);
+        LiveScene scene = refusing(Map.of(HOST01_6381, WriteObstacle.ACL_READS));
 
         assertThat(hatched(scene)).isEqualTo(1);
         assertThat(Scenes.texts(scene)).contains("no reads: the ACL refuses them");
@@ -407,7 +426,8 @@ class LiveSceneTest {
         DeploymentSnapshot busy =
                 new DeploymentSnapshot(now.timeMicros(), now.topology(), now.hosts(), nodes, now.health(), now.probe());
 
-        assertThat(Scenes.texts(of(busy, LastingFaults.NONE))).contains("refused: the master is busy");
+        assertThat(Scenes.texts(of(Testimony.judgeAlone(busy), LastingFaults.NONE)))
+                .contains("refused: the master is busy");
     }
 
     @Test

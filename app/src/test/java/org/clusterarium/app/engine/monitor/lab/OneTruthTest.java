@@ -9,10 +9,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.LossForecast;
+import org.clusterarium.model.check.OutageCheck;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
@@ -153,7 +155,7 @@ class OneTruthTest {
                     .as("hatched in the picture, " + moment)
                     // a cut-off master refuses commands, so its successor alone serves the slots
                     .isEqualTo(situation instanceof Situation.Split split
-                                    && split.writes() != Situation.Split.Writes.REFUSED
+                                    && split.writes() == Situation.Split.Writes.ACCEPTED
                             || shown.health().coveredSlots().size() < HashSlot.COUNT);
         }
     }
@@ -190,7 +192,10 @@ class OneTruthTest {
                         .filter(actor -> actor.note().text().equals("split brain"))
                         .map(Actor::id))
                 .as("called split brain in the picture, " + moment)
-                .isEqualTo(situation instanceof Situation.Split it ? List.of(it.older()) : List.of());
+                .isEqualTo(
+                        situation instanceof Situation.Split it && it.writes() == Situation.Split.Writes.ACCEPTED
+                                ? List.of(it.older())
+                                : List.of());
         if (situation instanceof Situation.Replaced it) {
             assertThat(picture.ribbons())
                     .as("picture, " + moment)
@@ -236,7 +241,8 @@ class OneTruthTest {
 
     private static void compareWithState(Situation situation, DeploymentSnapshot shown, String moment) {
         HealthState state = Health.of(
-                        SnapshotCheck.check(shown, ClusterObservation.of(shown)), Health.Circumstances.DEFAULT)
+                        new OutageCheck(shown, SnapshotCheck.check(shown, ClusterObservation.of(shown))).findings(),
+                        Health.Circumstances.DEFAULT)
                 .state();
         boolean isServed = switch (situation) {
             case Situation.Served it -> true;
@@ -244,6 +250,7 @@ class OneTruthTest {
             case Situation.Replaced it -> true;
             case Situation.CutOff it -> true;
             case Situation.Copying it -> true;
+            case Situation.Split it -> shown.services().equals(Set.of(Service.SERVED));
             default -> false;
         };
         LossForecast whatIf = LossForecast.of(shown, Set.of());
@@ -289,7 +296,8 @@ class OneTruthTest {
                         == 4);
         assertThat(seen).doesNotContain(Situation.Split.class);
         assertThat(polls)
-                .flatMap(poll -> SnapshotCheck.check(poll, ClusterObservation.of(poll)))
+                .flatMap(poll ->
+                        new OutageCheck(poll, SnapshotCheck.check(poll, ClusterObservation.of(poll))).findings())
                 .noneMatch(finding -> finding.state() == HealthState.OUTAGE);
         assertThat(FailoverStory.latest(lab.timeline(), lab.nowMicros())
                         .orElseThrow()

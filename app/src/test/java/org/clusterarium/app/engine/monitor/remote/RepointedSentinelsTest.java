@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.SentinelCheck;
 import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
@@ -89,7 +88,8 @@ class RepointedSentinelsTest {
 
             Await.until(
                     "the split brain is seen",
-                    () -> session.latest().answers(old) && StatusLight.isSplit(session.latest()));
+                    () -> session.latest().answers(old)
+                            && !session.latest().rivals().isEmpty());
             assertThatThrownBy(() -> run(session, repoint)).hasMessageContaining("Discard this plan");
             run(session, ReplicatePlanner.plan(picture(session), old, Optional.of(promoted)));
             assertThat(group.server(0).ask("INFO", "replication")).contains("master_link_status:up");

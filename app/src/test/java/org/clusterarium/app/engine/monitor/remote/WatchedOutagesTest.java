@@ -29,7 +29,6 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -189,7 +188,9 @@ class WatchedOutagesTest {
                             "test", List.of(group.sentinels().getFirst().address()))
                     .withLastKnown(List.of(other.address()));
             try (RemoteSession session = watch(saved, journals)) {
-                Await.until("the polls count two masters", () -> StatusLight.isSplit(session.latest()));
+                Await.until(
+                        "the polls count two masters",
+                        () -> !session.latest().rivals().isEmpty());
 
                 assertThat(findings(session)).noneMatch(ReplicationFinding.SplitMasters.class::isInstance);
             }
