@@ -47,10 +47,10 @@ public final class Hindsight {
 
     /** @param unseenMicros how long before its own time the state may have begun */
     private DeploymentSnapshot judge(DeploymentSnapshot state, long unseenMicros) {
-        testimony.holdUntil(state.timeMicros() - unseenMicros - ROUNDS);
+        testimony.holdUntil(state.timeMicros() - unseenMicros - 1);
         DeploymentSnapshot judged = state;
-        for (int age = ROUNDS - 1; age >= 0; age--) {
-            Question question = Question.at(Span.at(state.timeMicros() - age));
+        for (int round = 0; round < ROUNDS; round++) {
+            Question question = Question.at(Span.at(state.timeMicros() + round));
             judged = testimony.judge(
                     state, state.nodes().keySet().stream().collect(Collectors.toMap(id -> id, _ -> question)));
         }

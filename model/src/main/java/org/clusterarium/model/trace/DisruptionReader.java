@@ -136,8 +136,10 @@ final class DisruptionReader {
                 !(stretch.service() instanceof Service.Refused(Cause cause, Optional<NodeId> _) && cause.isProbed())
                         && !stretch.service().equals(Service.UNKNOWN);
         boolean isLoss = stretch.service() instanceof Service.Refused refused && refused.cause() == Cause.LOST;
+        // outside a cluster, a promotion has the time of the poll that saw it, which is after its answers
+        long until = stretch.service() instanceof Service.Contested ? poll.timeMicros() : latest;
         long likely =
-                timeline.events(Math.clamp(span.earliestMicros(), firstMicros, latest), latest + 1).reversed().stream()
+                timeline.events(Math.clamp(span.earliestMicros(), firstMicros, latest), until + 1).reversed().stream()
                         .filter(event -> hasEvents && (!isLoss || ProcessStory.takesNodesAway(event)))
                         .filter(event ->
                                 changed(event).filter(masters::contains).isPresent())

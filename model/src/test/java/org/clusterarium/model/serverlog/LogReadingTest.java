@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.clusterarium.model.availability.Cause;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.recording.Recording;
@@ -19,6 +20,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.Disruption;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
@@ -62,14 +64,32 @@ class LogReadingTest {
 
     @ParameterizedTest
     @FieldSource("CLUSTERS")
+    void aKilledMasterIsLostFromItsSilenceUntilThePromotion(String cluster) {
+        for (List<LogFile> files : List.of(RealLogs.of(cluster), RealLogs.withoutSlots(cluster))) {
+            Recording recording = LogReading.read("logs", files).recording();
+            TraceEvent.Promoted promotion = recording.events().stream()
+                    .filter(TraceEvent.Promoted.class::isInstance)
+                    .map(TraceEvent.Promoted.class::cast)
+                    .findFirst()
+                    .orElseThrow();
+
+            assertThat(Disruption.upTo(recording.timeline(), promotion.timeMicros()))
+                    .filteredOn(outage -> outage.has(Cause.LOST))
+                    .singleElement()
+                    .matches(outage -> outage.toMicros() == promotion.timeMicros())
+                    .matches(outage -> recording
+                            .events()
+                            .contains(new TraceEvent.Answering(outage.fromMicros(), promotion.formerMaster(), false)));
+        }
+    }
+
+    @ParameterizedTest
+    @FieldSource("CLUSTERS")
     void slotOwnersStayUnknownWithoutTheNodesFile(String cluster) {
         Recording with = LogReading.read("logs", RealLogs.of(cluster)).recording();
         Recording without =
                 LogReading.read("logs", RealLogs.withoutSlots(cluster)).recording();
-        assertThat(without.events())
-                .isEqualTo(with.events().stream()
-                        .filter(event -> !(event instanceof TraceEvent.CoverageChanged))
-                        .toList());
+        assertThat(without.events()).isEqualTo(with.events());
         assertThat(without.snapshots())
                 .allMatch(snapshot -> snapshot.topology().assignedSlots().isEmpty());
     }
