@@ -162,8 +162,10 @@ public final class Ledger {
         }
         Span possible = Span.at(earliest).with(proof.at());
         // the master that serves now need not be the only one that has served since
-        Optional<Span> dated =
-                proof.began().filter(_ -> !proof.service().equals(Service.SERVED) || !isSame && before.isPresent());
+        Optional<Span> dated = proof.began()
+                .filter(_ -> !proof.service().equals(Service.SERVED) || !isSame && before.isPresent())
+                // a master can have been lost while another one still served
+                .filter(span -> !span.isBefore(possible));
         return before.provenBy(proof, dated.map(possible::narrowedBy).orElse(possible));
     }
 }

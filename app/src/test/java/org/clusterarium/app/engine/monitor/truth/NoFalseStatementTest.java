@@ -20,7 +20,12 @@ class NoFalseStatementTest {
     private static final int SEEDS = Integer.getInteger("truth.seeds", 10);
 
     static List<Play.Fault> faults(Play play) {
-        return Stream.concat(LedgerChecks.of(play).stream(), StatementChecks.of(play).stream())
+        return Stream.of(
+                        LedgerChecks.of(play).stream(),
+                        StatementChecks.of(play).stream(),
+                        new LossChecks(play.watched())
+                                .failure().map(text -> new Play.Fault("lost writes", text)).stream())
+                .flatMap(some -> some)
                 .toList();
     }
 

@@ -5,13 +5,19 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.truth.Truth.Period;
 import org.clusterarium.app.engine.monitor.truth.WatchedWorld.Said;
+import org.clusterarium.model.availability.Service;
+import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.availability.Tolerances;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.incident.Incident;
@@ -23,6 +29,20 @@ import org.junit.platform.commons.support.ReflectionSupport;
 final class StatementChecks {
     /** The evidence of a probe counts for twice as long as an answer. */
     private static final long EVIDENCE_MICROS = 2 * Tolerances.answerMicros(20);
+
+    /** An incident gives a single moment for a span of up to this length. */
+    private static final long EXACT_MICROS = 3_000_000;
+
+    /** The refusals of a planned failover are announced after ten seconds. */
+    private static final long ALARM_MICROS = 12_000_000;
+
+    private static final Set<Event.What> NETWORK_FAULTS = Set.of(
+            Event.What.CUT_OFF,
+            Event.What.MUTE,
+            Event.What.SLOW_LINE,
+            Event.What.NARROW_LINE,
+            Event.What.SLOW_NETWORK,
+            Event.What.LOSSY_NETWORK);
 
     private final Play play;
     private final List<Play.Fault> faults = new ArrayList<>();
@@ -36,6 +56,7 @@ final class StatementChecks {
         play.watched().statuses().forEach(said -> checks.checkHeadline(said.atMicros(), said.what()));
         play.watched().statuses().getLast().what().incidents().forEach(checks::checkIncident);
         checks.checkNotifications();
+        checks.checkAlarms();
         return checks.faults;
     }
 
@@ -68,6 +89,86 @@ final class StatementChecks {
                 faults.add(play.fault("false refusal in an incident", fromMicros, outage));
             }
         }
+        incident.facts().forEach(fact -> checkFact(fact, incident));
+    }
+
+    private void checkFact(IncidentFact fact, Incident incident) {
+        boolean isTrue = switch (fact) {
+            case IncidentFact.WritesRefused refused -> hasTrueBorders(refused, incident);
+            case IncidentFact.ClusterDown down -> hasTrueBorders(down, incident);
+            case IncidentFact.HostCutOff _ -> troubles().anyMatch(NETWORK_FAULTS::contains);
+            case IncidentFact.HostDown down ->
+                down.servers().stream()
+                        .map(server -> play.world().truth().addressOf(server).orElseThrow())
+                        .allMatch(server -> play.world()
+                                        .isObserverDisturbed(
+                                                down.timeMicros() - EVIDENCE_MICROS,
+                                                down.timeMicros() + EVIDENCE_MICROS)
+                                || play.world()
+                                        .truth()
+                                        .wasLostToAPeer(
+                                                server, down.timeMicros(), down.timeMicros() + EVIDENCE_MICROS));
+            default -> true;
+        };
+        if (!isTrue) {
+            faults.add(play.fault(
+                    "false " + fact.getClass().getSimpleName(), fact.timeMicros(), fact + " in " + incident.facts()));
+        }
+    }
+
+    private Stream<Event.What> troubles() {
+        return play.world().script().events().stream().map(Event::what);
+    }
+
+    /** Clients were refused near the start and near the end that an incident gives. */
+    private boolean hasTrueBorders(IncidentFact.Lasting refusal, Incident incident) {
+        return LongStream.concat(LongStream.of(refusal.timeMicros()), refusal.untilMicros().stream())
+                .mapToObj(incident::spanOf)
+                .allMatch(span -> was(
+                        period -> !Keys.isServed(period),
+                        span.earliestMicros() - EXACT_MICROS,
+                        span.latestMicros() + EXACT_MICROS));
+    }
+
+    /** What the ledger has proven for longer than a planned failover takes is in the headline, and has been announced. */
+    private void checkAlarms() {
+        Map<Service, Long> sinceMicros = new HashMap<>();
+        for (DeploymentSnapshot snapshot : play.snapshots()) {
+            long nowMicros = snapshot.timeMicros();
+            List<Service> outages = snapshot.stretches().stream()
+                    .map(Stretch::service)
+                    .filter(service -> service instanceof Service.Refused || service instanceof Service.Contested)
+                    .toList();
+            sinceMicros.keySet().retainAll(outages);
+            outages.forEach(outage -> sinceMicros.putIfAbsent(outage, nowMicros));
+            if (sinceMicros.values().stream().anyMatch(since -> nowMicros - since > ALARM_MICROS)
+                    && !play.world().isObserverDisturbed(nowMicros - ALARM_MICROS, nowMicros)) {
+                if (latest(play.watched().statuses(), nowMicros)
+                        .filter(status -> status.state() == HealthState.OUTAGE)
+                        .isEmpty()) {
+                    faults.add(play.fault("outage without a headline", nowMicros, outages));
+                }
+                if (!hasOpenAlarm(nowMicros)) {
+                    faults.add(play.fault("outage without an alarm", nowMicros, outages));
+                }
+            }
+        }
+    }
+
+    private boolean hasOpenAlarm(long nowMicros) {
+        Map<Long, Notification> last = new HashMap<>();
+        play.watched().notifications().stream()
+                .filter(said -> said.atMicros() <= nowMicros)
+                .forEach(said -> last.put(said.what().incident().startMicros(), said.what()));
+        return last.values().stream()
+                .anyMatch(one -> one.kind() == Notification.Kind.WORSE && one.state() == HealthState.OUTAGE);
+    }
+
+    private static <T> Optional<T> latest(List<Said<T>> all, long nowMicros) {
+        return all.reversed().stream()
+                .filter(said -> said.atMicros() <= nowMicros)
+                .map(Said::what)
+                .findFirst();
     }
 
     private static long earliestMicros(Incident incident) {
