@@ -28,6 +28,9 @@ final class Dossier {
     private Optional<NoAnswer> silence = Optional.empty();
     private Span firstSilence = Span.at(0);
 
+    /** When its present process first answered. A cluster node dates all pongs to its start, so only later ones are signs of life. */
+    private long runsSinceMicros = Long.MIN_VALUE;
+
     Dossier(NodeId node) {
         this.node = node;
     }
@@ -36,6 +39,11 @@ final class Dossier {
         switch (evidence) {
             case Role role -> {
                 Optional<Role> last = lastRole();
+                if (last.filter(one ->
+                                one.process().runId().equals(role.process().runId()))
+                        .isEmpty()) {
+                    runsSinceMicros = role.at().latestMicros();
+                }
                 if (last.filter(one -> one.master().isPresent() == role.master().isPresent())
                         .isEmpty()) {
                     roleBegan = Optional.of(
@@ -80,9 +88,10 @@ final class Dossier {
     }
 
     /** A witness keeps its last sign of life. One that gives no date for a loss has had it since its first report of it. */
-    private static Sight dated(Sight sight, Optional<Sight> before, Span at) {
+    private Sight dated(Sight sight, Optional<Sight> before, Span at) {
         OptionalLong alive = Stream.concat(Stream.of(sight), before.stream())
                 .flatMapToLong(one -> one.aliveMicros().stream())
+                .filter(micros -> micros >= runsSinceMicros)
                 .max();
         OptionalLong missed =
                 sight.contact() != Contact.LOST || sight.missedMicros().isPresent()

@@ -146,9 +146,11 @@ final class Witnesses {
 
     /** A Sentinel starts all ages anew when it resets a master, and has no run id until the next answer. */
     private static Sight sight(InstanceReport server, Span at) {
-        boolean isReaching = server.isUsable() && server.pendingMillis() == 0;
+        // a server that answers with errors still runs
+        boolean isReaching =
+                server.isRefusing() || server.isUsable() && server.pendingMillis() == 0 && !server.isSilent();
         return new Sight(
-                server.isLost() ? Contact.LOST : isReaching ? Contact.REACHES : Contact.WAITS,
+                isReaching ? Contact.REACHES : server.isLost() || server.isSilent() ? Contact.LOST : Contact.WAITS,
                 server.id().isEmpty() ? OptionalLong.empty() : ago(at.earliestMicros(), server.answerMillis()),
                 server.pendingMillis() == 0 ? OptionalLong.empty() : ago(at.latestMicros(), server.pendingMillis()));
     }

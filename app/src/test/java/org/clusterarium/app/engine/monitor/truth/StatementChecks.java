@@ -203,7 +203,10 @@ final class StatementChecks {
         List<Said<Notification>> all = play.watched().notifications();
         if (!all.isEmpty()
                 && all.getLast().what().kind() == Notification.Kind.WORSE
-                && play.watched().statuses().getLast().what().state() == HealthState.HEALTHY
+                && play.watched().statuses().stream()
+                        .filter(said ->
+                                said.atMicros() > play.snapshots().getLast().timeMicros() - 2 * EVIDENCE_MICROS)
+                        .allMatch(said -> said.what().state() == HealthState.HEALTHY)
                 && !was(
                         Keys::isOutage,
                         play.snapshots().getLast().timeMicros() - 3 * EVIDENCE_MICROS,
