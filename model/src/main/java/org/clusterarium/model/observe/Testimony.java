@@ -90,6 +90,10 @@ public final class Testimony {
         for (SentinelReport sentinel : poll.sentinels().all()) {
             members.add(sentinel.key());
             hear(sentinel, poll.timeMicros());
+            // the master that only a silent Sentinel still names can come back, and belongs to its shard then
+            sentinel.masters()
+                    .forEach(
+                            master -> members.add(AddressId.of(master.instance().address())));
         }
         lastHeard = heard;
         lastStatuses = poll.nodes();

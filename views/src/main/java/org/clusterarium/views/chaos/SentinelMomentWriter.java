@@ -75,14 +75,15 @@ final class SentinelMomentWriter {
         if (lost.isPresent()) {
             return ofLost(lost.get(), timeline, shown, nowMicros, names);
         }
-        List<String> refusing = refusingMasters.stream().map(names::of).toList();
-        if (!refusing.isEmpty()) {
-            String refusal = messages.get("moment.readOnly", String.join(", ", refusing), refusing.size());
+        // the ledger calls the keys served if the successor takes the writes that the old master refuses
+        Optional<String> refusal = shown.refusals().keySet().stream()
+                .findFirst()
+                .flatMap(old -> successorOfRefusing(shown, names)
+                        .map(master -> messages.get("moment.group.fenced", master, names.of(old))));
+        if (refusal.isPresent() || !refusingMasters.isEmpty()) {
+            String refusing = refusingMasters.stream().map(names::of).collect(Collectors.joining(", "));
             return new MomentSentence(
-                    successorOfRefusing(shown, names)
-                            .map(master -> messages.get("moment.group.fenced", master, refusing.getFirst()))
-                            .orElse(refusal),
-                    "");
+                    refusal.orElseGet(() -> messages.get("moment.readOnly", refusing, refusingMasters.size())), "");
         }
         Set<String> cutOff = LastingFaults.at(timeline, nowMicros).cutOff();
         if (!cutOff.isEmpty()) {
@@ -265,14 +266,14 @@ final class SentinelMomentWriter {
         SentinelReports sentinels = shown.sentinels();
         List<NodeId> named =
                 sentinels.namedMasters().stream().map(AddressId::of).toList();
-        if (sentinels.masterNames().size() != 1 || !named.containsAll(refusingMasters(shown))) {
+        if (sentinels.masterNames().size() != 1
+                || !named.containsAll(shown.refusals().keySet())) {
             return Optional.empty();
         }
         return sentinels.masterNames().stream()
                 .flatMap(name -> sentinels.leading(name).stream())
                 .map(opinion -> AddressId.of(opinion.master().instance().address()))
-                .filter(master ->
-                        shown.answers(master) && !refusingMasters(shown).contains(master))
+                .filter(master -> shown.answers(master) && !shown.refusals().containsKey(master))
                 .filter(master -> shown.topology()
                         .node(master)
                         .filter(ClusterNode::isMaster)

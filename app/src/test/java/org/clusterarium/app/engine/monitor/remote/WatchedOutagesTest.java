@@ -190,8 +190,12 @@ class WatchedOutagesTest {
             try (RemoteSession session = watch(saved, journals)) {
                 Await.until(
                         "the polls count two masters",
-                        () -> !session.latest().rivals().isEmpty());
+                        () -> session.latest().topology().masters().stream()
+                                        .filter(master -> session.latest().answers(master.id()))
+                                        .count()
+                                == 2);
 
+                assertThat(session.latest().rivals()).isEmpty();
                 assertThat(findings(session)).noneMatch(ReplicationFinding.SplitMasters.class::isInstance);
             }
         }
