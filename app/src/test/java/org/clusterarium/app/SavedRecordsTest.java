@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Lists all records that files can hold, because the samples of {@link FilesOfVersion1Test} have only a few kinds. Plans and journals name their fields, and get a
- * new version when those change. The other files hold the components of a record by position: mark a new component there as {@code Added}, {@code Since} or {@code Unsaved}.
+ * new version when those change. The other files hold the components of a record by position: mark a new component there as {@code Added}, {@code SinceFormat2} or {@code Unsaved}.
  */
 class SavedRecordsTest {
     private static final Path OF_VERSION_1 = Path.of("src/test/resources/version-1.0.0/records.txt");
@@ -96,7 +96,7 @@ class SavedRecordsTest {
     private String components(Class<?> record) {
         return Stream.of(record.getRecordComponents())
                 .filter(component -> !component.isAnnotationPresent(RecordCodec.Unsaved.class))
-                .filter(component -> !component.isAnnotationPresent(RecordCodec.Since.class))
+                .filter(component -> !component.isAnnotationPresent(RecordCodec.SinceFormat2.class))
                 .filter(component -> hasNames || !component.isAnnotationPresent(RecordCodec.Added.class))
                 .map(component -> describe(component.getGenericType()) + (hasNames ? " " + component.getName() : ""))
                 .collect(Collectors.joining(", ", "(", ")"));

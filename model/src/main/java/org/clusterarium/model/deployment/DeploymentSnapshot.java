@@ -52,7 +52,7 @@ public record DeploymentSnapshot(
         Map<NodeId, ClusterTopology> views,
         Map<NodeId, List<BusLink>> links,
         SentinelReports sentinels,
-        @RecordCodec.Since(2) List<Stretch> stretches) {
+        @RecordCodec.SinceFormat2 List<Stretch> stretches) {
     public static final DeploymentSnapshot EMPTY = new DeploymentSnapshot(
             0, ClusterTopology.EMPTY, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
 

@@ -31,12 +31,10 @@ public final class RecordCodec<T> {
     @Target(ElementType.RECORD_COMPONENT)
     public @interface Unsaved {}
 
-    /** Marks a {@code List} that files have from this version of their format on. In earlier ones it is empty. */
+    /** Marks a {@code List} that files of format 1 do not have: there it is empty. The web page cannot read the values of an annotation, so the name has the number. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
-    public @interface Since {
-        int value();
-    }
+    public @interface SinceFormat2 {}
 
     public RecordCodec(Class<T> type) {
         this.type = type;

@@ -39,7 +39,7 @@ public final class RecordFile<T> {
         this(name, type, limits, 1);
     }
 
-    /** Creates a file format without names, whose later versions have only added components that are marked with {@link RecordCodec.Since}. */
+    /** Creates a file format without names, whose later versions have only added components that are marked with {@link RecordCodec.SinceFormat2}. */
     public RecordFile(String name, Class<T> type, TextLimits limits, int version) {
         this(name, type, limits, version, Optional.empty());
     }

@@ -38,8 +38,7 @@ final class RecordForm extends Form {
                             this,
                             components[i].isAnnotationPresent(RecordCodec.Exact.class));
             anyLines |= forms[i].hasLines();
-            RecordCodec.Since since = components[i].getAnnotation(RecordCodec.Since.class);
-            firstVersions[i] = since == null ? 0 : since.value();
+            firstVersions[i] = components[i].isAnnotationPresent(RecordCodec.SinceFormat2.class) ? 2 : 1;
         }
         hasLines = anyLines;
     }
