@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
@@ -64,8 +63,6 @@ public final class StatusLog {
     private Optional<HealthState> lastKnown = Optional.empty();
 
     private long earliestMicros = Long.MIN_VALUE;
-    /** When the servers were last seen without a master. Incidents do not count that as refused writes. */
-    private long noMasterMicros = Long.MIN_VALUE / 2;
 
     /** When a broken move was last seen to hide keys, and when that outage began. */
     private long brokenMoveSeenMicros = Long.MIN_VALUE / 2;
@@ -117,9 +114,6 @@ public final class StatusLog {
             List<Incident> incidents,
             List<DeploymentStatus> parts) {
         HealthState next = verdict.health().state();
-        if (verdict.health().findings().stream().anyMatch(ServiceFinding.NoMaster.class::isInstance)) {
-            noMasterMicros = now.timeMicros();
-        }
         day.note(now.timeMicros(), next, figures.commandsPerSecond());
         firstMicros = Math.min(firstMicros, now.timeMicros());
         if (now.timeMicros() - firstMicros <= FIRST_CHECKS_MICROS) {
@@ -146,14 +140,11 @@ public final class StatusLog {
         // Do it on every call, because the incident can be reported later still
         sinceMicros = incidents.stream()
                 .filter(incident -> beginsTrouble && incident.endMicros().isEmpty())
-                .flatMapToLong(incident -> next == HealthState.OUTAGE
-                        ? LongStream.concat(LongStream.of(outageMicros(incident)), lostMastersMicros(incident, now))
-                        : LongStream.of(incident.startMicros()))
+                .mapToLong(incident -> next == HealthState.OUTAGE ? outageMicros(incident) : incident.startMicros())
                 .filter(start -> start > earliestMicros && doubtMicros - start <= MAX_VERDICT_DELAY_MICROS)
                 .reduce(sinceMicros, Math::min);
         if (endsOutage) {
             incidents.stream().flatMapToLong(incident -> incident.servedAgainMicros().stream()).max().stream()
-                    .filter(end -> end > noMasterMicros - POLLS_MICROS)
                     .filter(end -> end > earliestMicros && stateChangeMicros - end <= MAX_RECOVERY_DELAY_MICROS)
                     .forEach(end -> sinceMicros = Math.min(stateChangeMicros, end));
         }
@@ -196,22 +187,6 @@ public final class StatusLog {
         brokenMoveSeenMicros = nowMicros;
         brokenMoveSinceMicros = goesOn ? Math.min(brokenMoveSinceMicros, sinceMicros) : sinceMicros;
         return brokenMoveSinceMicros;
-    }
-
-    /** When the masters fell silent that clients still need. A master that hangs beside stopped replicas is proven lost only seconds later. */
-    private static LongStream lostMastersMicros(Incident incident, DeploymentSnapshot now) {
-        return incident.facts().stream()
-                .filter(fact -> fact instanceof IncidentFact.MasterFailed failed
-                        && now.isLostMaster(failed.master())
-                        && !hasReturnedAfter(failed, incident))
-                .mapToLong(IncidentFact::timeMicros);
-    }
-
-    private static boolean hasReturnedAfter(IncidentFact.MasterFailed failure, Incident incident) {
-        return incident.facts().stream()
-                .anyMatch(fact -> fact instanceof IncidentFact.Returned back
-                        && back.node().equals(failure.master())
-                        && back.timeMicros() > failure.timeMicros());
     }
 
     /** When the present outage of an incident began, which can be long after the incident. In the future while the incident does not tell. */

@@ -2,7 +2,6 @@ package org.clusterarium.model.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -204,30 +203,13 @@ class StatusLogTest {
     }
 
     @Test
-    void anOutageBeginsWhenAMasterFallsSilentThatStillOwnsSlots() {
+    void anOutageBeginsWithItsRefusalAndNotWhenThisProgramLostTheMaster() {
         facts = List.of(
-                new IncidentFact.ReplicaFailed(10 * SECOND, Sample.R1),
-                // an earlier hang of the same master is over
                 new IncidentFact.MasterFailed(10 * SECOND, Sample.M1),
-                new IncidentFact.Returned(11 * SECOND, Sample.M1),
-                new IncidentFact.MasterFailed(12 * SECOND, Sample.M1));
+                new IncidentFact.WritesRefused(16 * SECOND, 0, OptionalLong.empty()));
         since(1, HealthState.HEALTHY);
         since(13, HealthState.UNKNOWN);
-        DeploymentSnapshot all = Sample.snapshot(18 * SECOND, Sample.healthy());
-        Map<NodeId, NodeStatus> answers = new HashMap<>(all.nodes());
-        answers.remove(Sample.M1);
-        DeploymentSnapshot now = new DeploymentSnapshot(
-                all.timeMicros(), all.topology(), all.hosts(), answers, all.health(), all.probe());
-        Incident open = new Incident(10 * SECOND, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of());
-        HealthVerdict outage = new HealthVerdict(
-                new Health(HealthState.OUTAGE, List.of(), List.of()),
-                AlarmSuppression.NONE,
-                false,
-                OptionalLong.empty());
-
-        assertThat(log.note("shop", now, Optional.empty(), outage, List.of(open))
-                        .sinceMicros())
-                .isEqualTo(12 * SECOND);
+        assertThat(since(18, HealthState.OUTAGE)).isEqualTo(16);
     }
 
     @Test

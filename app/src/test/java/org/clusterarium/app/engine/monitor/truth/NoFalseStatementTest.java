@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the production monitor against drawn worlds, and compares all that it says with the truth. {@code -Dtruth.first} and {@code -Dtruth.seeds} choose other
  * seeds.
  */
-@Tag("slow")
 class NoFalseStatementTest {
     private static final long FIRST_SEED = Long.getLong("truth.first", 0);
     private static final int SEEDS = Integer.getInteger("truth.seeds", 10);
