@@ -27,6 +27,8 @@ final class Dossier {
     private Map<NodeId, Sight> sights = Map.of();
     private Optional<NoAnswer> silence = Optional.empty();
     private Span firstSilence = Span.at(0);
+    private boolean isLost;
+    private long closedMicros;
 
     /** When its present process first answered. A cluster node dates all pongs to its start, so only later ones are signs of life. */
     private long runsSinceMicros = Long.MIN_VALUE;
@@ -53,6 +55,13 @@ final class Dossier {
                 if (silence.isPresent()) {
                     roles.clear();
                 }
+                isLost = false;
+                if (role.master().isPresent()
+                        || role.refusals().stream().anyMatch(cause -> cause.stopsWrites() && !cause.isProbed())) {
+                    closedMicros = role.claim().at().earliestMicros();
+                } else if (role.refusals().stream().anyMatch(Cause::stopsWrites)) {
+                    closedMicros = Math.max(closedMicros, role.at().earliestMicros() - Tolerances.REPROBE_MICROS);
+                }
                 roles.addLast(role);
                 if (roles.size() > KEPT_ROLES) {
                     roles.removeFirst();
@@ -71,6 +80,7 @@ final class Dossier {
             case NoAnswer none -> {
                 firstSilence = silence.isEmpty() ? none.at() : firstSilence;
                 silence = Optional.of(none);
+                closedMicros = isLost ? Math.max(closedMicros, none.at().earliestMicros()) : closedMicros;
             }
         }
     }
@@ -127,6 +137,16 @@ final class Dossier {
     /** Contains the moment at which it became a master or a replica, whichever it last was. */
     Optional<Span> roleBegan() {
         return roleBegan;
+    }
+
+    /** Notes that clients do not reach it. That holds until it answers, also when a successor serves them. */
+    void noteLost() {
+        isLost = true;
+    }
+
+    /** It took no writes at some moment from this one on; 0 if that was never seen. */
+    long closedMicros() {
+        return closedMicros;
     }
 
     /** Its last answer, if that still counts. */

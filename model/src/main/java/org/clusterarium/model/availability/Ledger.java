@@ -83,6 +83,9 @@ public final class Ledger {
         claims(now)
                 .forEach((shard, parts) -> parts.forEach(claims -> {
                     Proof proof = Rules.judge(claims);
+                    if (proof.service() instanceof Service.Refused refused && refused.cause() == Cause.LOST) {
+                        refused.master().map(this::dossier).ifPresent(Dossier::noteLost);
+                    }
                     for (Entry before : entriesOf(shard, claims.slots())) {
                         next.merge(step(before, proof, now).only(SlotSet.EMPTY), before.slots(), SlotSet::plus);
                     }
@@ -154,6 +157,10 @@ public final class Ledger {
         boolean isSame = proof.service().equals(before.known());
         if (isSame && proof.at().earliestMicros() - before.proven().latestMicros() <= now.toleranceMicros()) {
             return before.provenBy(proof, before.began());
+        }
+        if (proof.service() instanceof Service.Contested) {
+            // one of the two has served all along, so the proofs of that do not date the contest
+            return before.provenBy(proof, proof.began().orElseThrow());
         }
         long earliest = (isSame ? before.began() : before.proven()).earliestMicros();
         if (proof.service() instanceof Service.Refused refused

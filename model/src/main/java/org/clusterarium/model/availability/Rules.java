@@ -33,7 +33,10 @@ final class Rules {
                 if (both.isPresent()) {
                     List<NodeId> pair =
                             Stream.of(one.node(), other.node()).sorted().toList();
-                    return Optional.of(new Proof(new Service.Contested(pair.get(0), pair.get(1)), both.get()));
+                    Span began = Span.at(Math.max(one.closedMicros(), other.closedMicros()))
+                            .with(both.get());
+                    return Optional.of(
+                            new Proof(new Service.Contested(pair.get(0), pair.get(1)), both.get(), Optional.of(began)));
                 }
             }
         }

@@ -148,10 +148,12 @@ class LedgerTest {
     @Test
     void twoMastersAreContestedOnceTheirAnswersEncloseEachOther() {
         healthy();
+        long replicated = now;
         master(B);
         assertThat(service()).as("a handover looks like this").isEqualTo(Service.SERVED);
         master(A);
         assertThat(service()).isEqualTo(CONTESTED);
+        assertThat(stretch().began().earliestMicros()).isLessThan(replicated);
         replica(A, B);
         names(B);
         assertThat(service()).isEqualTo(Service.SERVED);

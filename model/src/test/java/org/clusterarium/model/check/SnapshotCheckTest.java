@@ -172,7 +172,7 @@ class SnapshotCheckTest {
         DeploymentSnapshot cut = snapshot(Sample.healthy(), Set.of(M1), ProcessState.UNKNOWN);
         Map<NodeId, NodeStatus> linked = new LinkedHashMap<>(cut.nodes());
         linked.put(R1, status(R1, ProcessState.UNKNOWN, true, true));
-        timeline.append(cut.withNodes(linked));
+        timeline.append(Testimony.judgeAlone(cut.withNodes(linked)));
 
         assertThat(Situation.at(timeline, 1)).contains(new Situation.Unread(List.of(M1)));
     }

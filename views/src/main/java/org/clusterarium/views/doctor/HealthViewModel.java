@@ -240,6 +240,8 @@ public final class HealthViewModel {
                 .filter(any -> poll != DeploymentSnapshot.EMPTY)
                 .map(past ->
                         ShownMoments.withStops(poll, past, moment.timeMicros().get()))
+                // the ledger has not seen that kill yet, so the judge gives it this snapshot alone
+                .map(shown -> shown.nodes().equals(poll.nodes()) ? shown : shown.withStretches(List.of()))
                 .orElse(poll);
     }
 

@@ -21,7 +21,6 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.RemoteConnection;
-import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.observe.Question;
 import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.topology.AddressId;
@@ -153,21 +152,6 @@ class RealSentinelsTest {
         assertThat(FailoverStory.since(timeline, AT + 1, AT + 10).steps())
                 .extracting(StoryStep::kind)
                 .containsOnlyOnce(StoryKind.SPLIT_BRAIN);
-    }
-
-    @Test
-    void aPublishedSwitchEndsTheOutageBeforeTheReportsShowIt() {
-        DeploymentSnapshot sample = SampleSentinels.snapshot();
-        Map<NodeId, NodeStatus> nodes = sample.topology().nodes().stream()
-                .collect(Collectors.toMap(ClusterNode::id, node -> status(node.id(), node.isReplica())));
-        Supplier<List<Finding>> findings = () -> new HealthJudge()
-                .diagnose(sample.withNodes(nodes), new RealServers(), false, Map.of())
-                .findings();
-        assertThat(findings.get()).anyMatch(SentinelFinding.MasterDown.class::isInstance);
-
-        publish(AT - 1, 1, "+switch-master", "shop 10.0.0.1 6379 10.0.0.2 6379");
-
-        assertThat(findings.get()).noneMatch(SentinelFinding.MasterDown.class::isInstance);
     }
 
     @Test

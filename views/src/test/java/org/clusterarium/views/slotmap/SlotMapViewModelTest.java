@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
@@ -81,11 +82,14 @@ class SlotMapViewModelTest {
     void theSlotsOfAMasterThatRefusesWritesDoNotLookHealthy() {
         assertThat(map.ownership().state(0)).isEqualTo(SlotState.SERVED);
 
-        map.setFindings(() -> List.of(new ServiceFinding.MemoryFull(SampleDeployment.HOST01_6381, 1_000)));
+        map.setFindings(() -> List.of(new ServiceFinding.WritesDenied(List.of(SampleDeployment.HOST01_6381))));
         assertThat(map.ownership().state(0)).isEqualTo(SlotState.REFUSING);
         assertThat(map.ownership().state(6_000)).isEqualTo(SlotState.SERVED);
 
-        DeploymentSnapshot polled = moment.snapshot().get().withObstacle(WriteObstacle.REPLICAS, node -> true);
+        DeploymentSnapshot polled = Testimony.judgeAlone(moment.snapshot()
+                .get()
+                .withObstacle(WriteObstacle.REPLICAS, node -> true)
+                .withStretches(List.of()));
         assertThat(OwnershipMap.of(polled, List.of(), id -> 0).state(6_000)).isEqualTo(SlotState.REFUSING);
     }
 }

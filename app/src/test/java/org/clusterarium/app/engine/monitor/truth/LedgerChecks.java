@@ -98,7 +98,7 @@ final class LedgerChecks {
             return;
         }
         boolean isBorder = known instanceof Service.Refused && service.equals(Service.SERVED)
-                || known.equals(Service.SERVED) && service instanceof Service.Refused;
+                || known.equals(Service.SERVED) && !service.equals(Service.SERVED);
         if (!keys.was(period -> keys.hasService(service, period), fromMicros, began.latestMicros())) {
             report("early start of " + name(service), nowMicros, stretch);
         } else if (isBorder

@@ -42,6 +42,23 @@ class ProductionScenariosTest {
     private static final String WERE_LOST = ".* At least \\d+ writes to \\S+ were lost, from \\S+ to \\S+\\.";
 
     @Test
+    void aSentinelThatHangsDoesNotHoldBackTheEndOfAnOutage() {
+        Play play = Play.of(World.Script.of(
+                Shape.sentinels(1).withHosts(6),
+                Event.at(20, What.KILL, Who.master(0)).lasting(30),
+                Event.at(24.5, What.STOP, Who.sentinel(0)).lasting(20)));
+        Keys keys = play.keys().getFirst();
+
+        assertThat(NoFalseStatementTest.faults(play)).isEmpty();
+        assertThat(play.snapshots())
+                .filteredOn(poll ->
+                        keys.stretchesIn(poll).anyMatch(stretch -> stretch.service() instanceof Service.Refused))
+                .isNotEmpty()
+                .allMatch(poll ->
+                        keys.was(period -> !Keys.isServed(period), poll.timeMicros() - 2_000_000, poll.timeMicros()));
+    }
+
+    @Test
     void aCutOffHostSplitsOnlyTheMasterThatRunsOnIt() {
         Run run = Run.of(
                 70,
