@@ -86,10 +86,9 @@ final class SituationReader {
         if (refused > 0) {
             return new Situation.Refused(refused);
         }
-        SlotSet unknown = shown.slotsWith(Service.UNKNOWN::equals);
+        SlotSet unknown = shown.unreadSlots();
         List<NodeId> unread = topology.owners().stream()
-                .filter(owner -> !shown.answers(owner.id())
-                        && !owner.slots().and(unknown).isEmpty())
+                .filter(owner -> !owner.slots().and(unknown).isEmpty())
                 .map(ClusterNode::id)
                 .toList();
         if (!unread.isEmpty()) {

@@ -126,6 +126,14 @@ public record DeploymentSnapshot(
                 .findAny();
     }
 
+    /** The slots whose owner does not answer this program, while nothing proves that clients have lost it. */
+    public SlotSet unreadSlots() {
+        return SlotSet.union(topology.owners().stream()
+                        .filter(owner -> !answers(owner.id()))
+                        .map(ClusterNode::slots))
+                .and(slotsWith(Service.UNKNOWN::equals));
+    }
+
     /** Whether the service of some keys is unknown, and for longer than a move or a handover explains. */
     public boolean hasLastingDoubt() {
         return stretches.stream()

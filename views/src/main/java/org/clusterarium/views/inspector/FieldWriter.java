@@ -68,7 +68,8 @@ final class FieldWriter {
                 .flatMap(node -> node.openSlots().stream())
                 .anyMatch(open -> open.slot() == slot && snapshot.topology().leadsToLostNode(open));
         String whenCovered = isMisdirected ? "slot.partly" : "slot.answers";
-        fields.add(field("slotAnswers", messages.get(covered ? whenCovered : "slot.silent")));
+        String whenUncovered = snapshot.unreadSlots().contains(slot) ? "slot.unread" : "slot.silent";
+        fields.add(field("slotAnswers", messages.get(covered ? whenCovered : whenUncovered)));
         owners.stream()
                 .flatMap(node -> node.openSlots().stream())
                 .filter(open -> open.slot() == slot)

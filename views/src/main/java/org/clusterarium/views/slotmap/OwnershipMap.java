@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.ClusterHealth;
@@ -17,6 +18,7 @@ import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.scene.Refusal;
 
 /** The owner and the state of each of the 16384 slots. Immutable; two are equal when they give the same map. */
@@ -38,6 +40,7 @@ public final class OwnershipMap {
     private final byte[] stateOf;
     private final short[] peerOf;
     private final int served;
+    private final boolean hasUnserved;
 
     private OwnershipMap(List<Owner> owners, short[] ownerOf, byte[] stateOf, short[] peerOf) {
         this.owners = List.copyOf(owners);
@@ -45,6 +48,11 @@ public final class OwnershipMap {
         this.stateOf = stateOf;
         this.peerOf = peerOf;
         served = countServed();
+        hasUnserved = served
+                        + IntStream.range(0, HashSlot.COUNT)
+                                .filter(slot -> state(slot) == SlotState.UNKNOWN)
+                                .count()
+                < HashSlot.COUNT;
     }
 
     /** @param shards shard number of a node, -1 for none */
@@ -59,8 +67,10 @@ public final class OwnershipMap {
         Arrays.fill(ownerOf, NO_NODE);
         Arrays.fill(peerOf, NO_NODE);
         Arrays.fill(stateOf, (byte) SlotState.HOLE.ordinal());
+        SlotSet unread = snapshot.unreadSlots();
         for (ClusterNode node : nodes) {
-            owners.add(new Owner(node.id(), shards.applyAsInt(node.id()), isDown(snapshot, node)));
+            boolean isDown = node.slots().and(unread).isEmpty() && isDown(snapshot, node);
+            owners.add(new Owner(node.id(), shards.applyAsInt(node.id()), isDown));
         }
         for (int i = 0; i < nodes.size(); i++) {
             short index = (short) i;
@@ -69,7 +79,8 @@ public final class OwnershipMap {
             SlotState state = owners.get(i).down() ? SlotState.DOWN : ifUp;
             nodes.get(i).slots().stream().forEach(slot -> {
                 boolean taken = ownerOf[slot] != NO_NODE;
-                stateOf[slot] = (byte) (taken ? SlotState.CONFLICT : state).ordinal();
+                stateOf[slot] = (byte)
+                        (taken ? SlotState.CONFLICT : unread.contains(slot) ? SlotState.UNKNOWN : state).ordinal();
                 if (taken) {
                     peerOf[slot] = index;
                 } else {
@@ -154,13 +165,20 @@ public final class OwnershipMap {
         return served;
     }
 
+    /** Whether some slots are known not to be served. */
+    boolean hasUnservedSlots() {
+        return hasUnserved;
+    }
+
     private int countServed() {
         int count = 0;
         for (int slot = 0; slot < stateOf.length; slot++) {
             // a move does not make a slot available
             boolean isServed = state(slot) == SlotState.OPEN
                     ? ownerOf[slot] != NO_NODE && !owners.get(ownerOf[slot]).down()
-                    : state(slot) != SlotState.HOLE && state(slot) != SlotState.DOWN;
+                    : state(slot) != SlotState.HOLE
+                            && state(slot) != SlotState.DOWN
+                            && state(slot) != SlotState.UNKNOWN;
             if (isServed) {
                 count++;
             }

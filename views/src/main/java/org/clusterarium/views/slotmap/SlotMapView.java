@@ -191,7 +191,7 @@ public final class SlotMapView extends StackPane implements FrameView {
                 // show the coverage only when it is known to be incomplete
                 ownership.isKnown()
                         && !SnapshotCheck.isSilent(viewModel.moment().snapshot().get())
-                        && ownership.served() < HashSlot.COUNT
+                        && ownership.hasUnservedSlots()
                         && getWidth()
                                 >= MIN_WIDTH_FOR_COVERAGE * canvas.palette().zoom());
         if (shownOwnership.filter(before -> before == ownership).isEmpty()) {
@@ -320,6 +320,7 @@ public final class SlotMapView extends StackPane implements FrameView {
             case OPEN -> messages.get("slot.open", text(slot), owner, peer);
             case CONFLICT -> messages.get("slot.conflict", text(slot), owner, peer);
             case REFUSING -> messages.get("slot.refusing", text(slot), owner);
+            case UNKNOWN -> messages.get("slot.unknown", text(slot), owner);
             case DOWN -> messages.get("slot.down", text(slot), owner);
         };
     }

@@ -118,7 +118,7 @@ final class SlotPixels {
                 colours[slot] = amount == SlotReadings.UNKNOWN ? unknown : shades[level];
             } else {
                 SlotState state = ownership.state(slot);
-                int[] shades = state == SlotState.DOWN || state == SlotState.REFUSING
+                int[] shades = state == SlotState.DOWN || state == SlotState.REFUSING || state == SlotState.UNKNOWN
                         ? down
                         : isDimmed[slot] ? dimmed : served;
                 colours[slot] = shades[index(ownership.shard(slot))];
@@ -129,7 +129,7 @@ final class SlotPixels {
 
     private int pixel(OwnershipMap ownership, int slot, int colour, int x, int y) {
         return switch (ownership.state(slot)) {
-            case SERVED -> colour;
+            case SERVED, UNKNOWN -> colour;
             case HOLE -> (x + y) % HATCH < 2 ? hatch : hole;
             case DOWN, REFUSING -> Math.floorMod(x - y, HATCH) < 2 ? hole : colour;
             case OPEN -> (x / 2 + y / 2) % 2 == 0 ? colour : served[index(ownership.peerShard(slot))];

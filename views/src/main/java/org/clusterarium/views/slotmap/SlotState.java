@@ -12,6 +12,9 @@ public enum SlotState {
     CONFLICT,
     /** The slot's owner answers, but refuses writes, reads or new clients. */
     REFUSING,
-    /** The slot's owner is killed, unreachable, flagged FAIL or PFAIL, or refuses commands because the cluster is down. */
+    /** The slot's owner does not answer this program, and may still serve clients. */
+    UNKNOWN,
+
+    /** The slot's owner is killed, lost, flagged FAIL or PFAIL, or refuses commands because the cluster is down. */
     DOWN
 }

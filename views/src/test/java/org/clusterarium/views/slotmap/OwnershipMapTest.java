@@ -3,6 +3,7 @@ package org.clusterarium.views.slotmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -21,6 +23,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.SampleDeployment;
 import org.junit.jupiter.api.Test;
 
 class OwnershipMapTest {
@@ -55,6 +58,21 @@ class OwnershipMapTest {
         OwnershipMap map = OwnershipMap.of(snapshot(Map.of(A, status), silent), List.of(), id -> 0);
 
         assertThat(map.state(0)).isEqualTo(SlotState.DOWN);
+    }
+
+    @Test
+    void slotsOfAServerThatOnlyThisProgramCannotReadAreUnknown() {
+        DeploymentSnapshot start =
+                new SampleDeployment(SampleDeployment.START).timeline().snapshotAt(SampleDeployment.START);
+        Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(start.nodes());
+        nodes.computeIfPresent(SampleDeployment.HOST01_6381, (_, status) -> status.silent(ProcessState.UNKNOWN));
+
+        OwnershipMap map = OwnershipMap.of(
+                Testimony.judgeAlone(start.withNodes(nodes).withStretches(List.of())), List.of(), _ -> 0);
+
+        assertThat(map.state(0)).isEqualTo(SlotState.UNKNOWN);
+        assertThat(map.state(6_000)).isEqualTo(SlotState.SERVED);
+        assertThat(map.hasUnservedSlots()).isFalse();
     }
 
     @Test
