@@ -31,14 +31,23 @@ final class Shards {
                 case SENTINEL -> report.routes().forEach(this::monitor);
                 case LAB -> {}
             }
-        } else if (evidence instanceof Evidence.Role role && role.master().isEmpty()) {
-            relate(role.node(), role.process().histories());
+        } else if (evidence instanceof Evidence.Role role
+                && !role.process().histories().isEmpty()) {
+            Set<String> own = role.process().histories();
+            if (role.master().isEmpty()) {
+                histories.put(role.node(), own);
+            } else {
+                histories.remove(role.node());
+                // a replica speaks for a master that has never answered
+                histories.putIfAbsent(role.master().get(), own);
+            }
+            histories.keySet().forEach(this::relate);
         }
     }
 
     /** Puts a master that no report has placed into the shard of a master with the same history. */
-    private void relate(NodeId master, Set<String> own) {
-        histories.put(master, own);
+    private void relate(NodeId master) {
+        Set<String> own = histories.getOrDefault(master, Set.of());
         if (!shardOf.containsKey(master) || isAlone(master)) {
             histories.entrySet().stream()
                     .filter(other -> !other.getKey().equals(master) && !Collections.disjoint(other.getValue(), own))

@@ -155,7 +155,9 @@ public final class NotificationPolicy {
         if (!isStopped
                 || !served.contains(key)
                 || now.verdict().suppression().hasWorkAt(time)
-                || incident.isHandover(time)) {
+                || incident.isHandover(time)
+                // an old master that returns belongs to the alarm of its failure, while that has had no all-clear
+                || !cleared.contains(key) && announced.get(key) == HealthState.OUTAGE && incident.hasOnlySplitBrain()) {
             return Optional.empty();
         } else if (incident.hasOngoingOutage() || now.state() == HealthState.OUTAGE) {
             return Optional.of(HealthState.OUTAGE);

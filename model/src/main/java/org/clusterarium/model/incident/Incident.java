@@ -106,6 +106,16 @@ public record Incident(
                 && found.finding() instanceof ReplicationFinding.SplitMasters);
     }
 
+    /** Whether two masters take writes, and that is its only outage now. */
+    public boolean hasOnlySplitBrain() {
+        return !isRefusing()
+                && silence().isEmpty()
+                && ongoingOutageFinding()
+                        .filter(fact -> fact instanceof IncidentFact.NewFinding found
+                                && found.finding() instanceof ReplicationFinding.SplitMasters)
+                        .isPresent();
+    }
+
     /** Whether its only outage began and ended in a gap of the polls, so that its length is unknown. */
     public boolean hadUnseenOutage() {
         return facts.stream().anyMatch(IncidentFact.Gap.class::isInstance)

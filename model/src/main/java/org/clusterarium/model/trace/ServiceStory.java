@@ -24,7 +24,7 @@ final class ServiceStory {
     private static final long TOGETHER_MICROS = 100_000;
 
     /** At the end of a failover the masters come back one after the other, which is not worth a step. */
-    private static final long LASTING_MICROS = 1_000_000;
+    private static final long LASTING_MICROS = 250_000;
 
     private final Timeline timeline;
     private final List<Disruption> disruptions;

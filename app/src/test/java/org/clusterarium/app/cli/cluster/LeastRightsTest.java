@@ -172,7 +172,7 @@ class LeastRightsTest {
     void aReplicaChangesItsShardOnlyWithTheRightToBlockItsFailover() {
         try (TestDeployment cluster = TestDeployment.cluster(2, 2, "--cluster-migration-barrier", "9")) {
             assertThat(moveReplica(cluster)).isEqualTo("+cluster|replicate +config|get +config|set");
-            assertThat(commands.out()).contains("gets cluster-replica-no-failover yes");
+            assertThat(commands.out()).contains("the plan sets cluster-replica-no-failover there");
         }
     }
 

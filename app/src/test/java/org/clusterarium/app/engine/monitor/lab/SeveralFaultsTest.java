@@ -190,7 +190,7 @@ class SeveralFaultsTest {
 
         assertThat(phases().stream().filter(phase -> phase.fromMicros() >= repair))
                 .extracting(Phase::kind)
-                .containsExactly(Phase.Kind.REPAIRED, Phase.Kind.SPLIT, Phase.Kind.BACK);
+                .containsExactly(Phase.Kind.SPLIT, Phase.Kind.BACK);
         assertThat(storySince(repair)).extracting(StoryStep::kind).containsOnlyOnce(StoryKind.SPLIT_BRAIN);
     }
 
