@@ -51,7 +51,7 @@ public enum CheckResult implements ReasonCode {
     CHECK_UNEXPLAINED(
             "keys are lost: at least {0} are missing, and the servers have counted too few deletes and expired keys to explain that"),
     CHECKED_REMOVALS(
-            "in slots whose keys changed, the new masters have {0} keys. Deletes and expiry explain the {1} that are gone"),
+            "in slots whose keys changed, the new masters have {0} keys. Deletes, expiry and evictions explain the {1} that are gone"),
     CHECK_NAMES_MISSING(
             "{0} of {1} keys that were looked up by name are missing, such as {2}. They are lost, unless clients deleted them"),
     CHECK_OTHER_VALUE("{0} does not report the value that was set for {1}"),

@@ -95,7 +95,7 @@ class ExitCodesTest {
             isOver.set(true);
             client.join();
             assertThat(exit).as(commands.said()).isZero();
-            assertThat(commands.out()).contains("[OK]", "Deletes and expiry explain");
+            assertThat(commands.out()).contains("[OK]", "Deletes, expiry and evictions explain");
         }
     }
 

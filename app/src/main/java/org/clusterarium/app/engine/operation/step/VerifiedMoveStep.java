@@ -20,6 +20,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -114,7 +115,8 @@ final class VerifiedMoveStep implements Step {
         return new MoveCheck(
                 reader,
                 new SlotMove(move.source(), move.target(), slots),
-                context.capabilities().databases());
+                context.capabilities().databases(),
+                context.options().accepted().contains(Harm.EVICT));
     }
 
     /** Returns why the target does not accept a test key; empty if it does. Blocks. */

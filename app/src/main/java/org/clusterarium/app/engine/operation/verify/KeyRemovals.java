@@ -90,11 +90,11 @@ record KeyRemovals(long deletes, long others, long expired, long evicted, boolea
     }
 
     /**
-     * The part that counts at a server that receives keys. Its evictions are a loss, which another check reports. Its DEL calls can be those of our test keys,
+     * The part that counts at a server that receives keys. Its evictions are a loss, which another check reports, unless the user has accepted them. Its DEL calls can be those of our test keys,
      * so each explains only one key.
      */
-    KeyRemovals atTarget() {
-        return new KeyRemovals(0, others + deletes, expired, 0, areComplete);
+    KeyRemovals atTarget(boolean mayEvict) {
+        return new KeyRemovals(0, others + deletes, expired, mayEvict ? evicted : 0, areComplete);
     }
 
     /**

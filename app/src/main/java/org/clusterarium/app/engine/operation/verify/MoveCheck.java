@@ -39,6 +39,7 @@ public final class MoveCheck {
     private final ServerReader reader;
     private SlotMove move;
     private final int databases;
+    private final boolean mayEvict;
     private final Map<SlotPlace, Long> counts = new LinkedHashMap<>();
     private KeySample sample = new KeySample(List.of());
     private @Nullable RefusedCommands refusals;
@@ -54,8 +55,10 @@ public final class MoveCheck {
      * Counts the keys at the source.
      *
      * @param databases how many the nodes have
+     * @param mayEvict whether the user has accepted that the target evicts keys
      */
-    public MoveCheck(ServerReader reader, SlotMove move, int databases) {
+    public MoveCheck(ServerReader reader, SlotMove move, int databases, boolean mayEvict) {
+        this.mayEvict = mayEvict;
         this.reader = reader;
         this.move = move;
         this.databases = databases;
@@ -282,7 +285,7 @@ public final class MoveCheck {
         Verification doubt = names.judge(missing, hasShrunk)
                 .orElse(Verification.unverified(CheckResult.CHECK_FEWER_KEYS, before, now));
         KeyRemovals removals = removalsAt(move.source(), sourceBefore)
-                .plus(removalsAt(move.target(), targetBefore).atTarget());
+                .plus(removalsAt(move.target(), targetBefore).atTarget(mayEvict));
         long gone = Math.max(before - now, missing.size());
         return doubt.outcome() != Verification.Outcome.FAILED && removals.explain(gone, missing.size())
                 ? Verification.passed(CheckResult.CHECKED_REMOVALS, now, gone)

@@ -228,7 +228,7 @@ class SlotHandoverTest {
         try (ServerGateway real = new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             ServerReader reader =
                     new ServerReader(real, new NodeRoutes(view(), List.of(), SecretSupplier.NONE), Time.REAL);
-            MoveCheck check = new MoveCheck(reader, new SlotMove(id(0), target, SlotSet.ofSlots(List.of(0))), 1);
+            MoveCheck check = new MoveCheck(reader, new SlotMove(id(0), target, SlotSet.ofSlots(List.of(0))), 1, false);
             check.begin(List.of(), new HashSet<>());
             move((line, send) -> send.get());
             Await.until(
