@@ -14,7 +14,6 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
@@ -120,16 +119,13 @@ final class HostSymptoms {
                                 && !seen.isRefusing());
     }
 
+    /** Only a cluster node that has lost most masters counts. A broken replication link does not: a server that is paused has one too. */
     private static Stream<NodeId> lostByServer(NodeId server, DeploymentSnapshot poll) {
-        return Stream.concat(
-                poll.views().getOrDefault(server, ClusterTopology.EMPTY).nodes().stream()
-                        .filter(other -> other.has(NodeFlag.PFAIL))
-                        .map(ClusterNode::id),
-                poll
-                        .ownRecord(server)
-                        .flatMap(ClusterNode::masterId)
-                        .filter(master -> poll.hasLostLink(server, master))
-                        .stream());
+        return Stream.ofNullable(poll.views().get(server))
+                .filter(view -> !view.hasMajority())
+                .flatMap(view -> view.nodes().stream())
+                .filter(other -> other.has(NodeFlag.PFAIL))
+                .map(ClusterNode::id);
     }
 
     private static Stream<NodeId> lostBySentinel(SentinelReport sentinel, DeploymentSnapshot poll) {

@@ -95,8 +95,8 @@ public final class NodeReader {
         long askedMicros = nowMicros.getAsLong();
         // pipelined, so that a hanging server costs only one timeout
         return gateway.sendAll(address, List.of(QUESTIONS.get(0), QUESTIONS.get(1), figuresQuestion(address)))
-                .thenCompose(replies -> settings.refresh(replies.get(2), address, before.isEmpty())
-                        .thenApply(any -> replies))
+                .thenCompose(
+                        replies -> settings.refresh(replies.get(2), address).thenApply(any -> replies))
                 .thenCompose(replies -> observation(address, replies, before, askedMicros))
                 .thenApply(found -> {
                     found.ifPresent(observation -> gateway.reportListing(address, observation.listing()));
@@ -113,7 +113,7 @@ public final class NodeReader {
     public CompletionStage<Optional<NodeObservation>> readFigures(NodeAddress address, NodeObservation before) {
         long askedMicros = nowMicros.getAsLong();
         return gateway.send(address, figuresQuestion(address))
-                .thenCompose(reply -> settings.refresh(reply, address, false)
+                .thenCompose(reply -> settings.refresh(reply, address)
                         .thenCompose(any -> figures(address, reply, before, askedMicros)))
                 .exceptionally(failure -> reportFailure(address, failure));
     }

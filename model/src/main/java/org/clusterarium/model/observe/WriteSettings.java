@@ -38,15 +38,11 @@ final class WriteSettings {
         this.gateway = gateway;
     }
 
-    /**
-     * Asks for the settings that matter by a reply to INFO. The stage never fails.
-     *
-     * @param isFirst whether this is the server's first reading. A healthy server then gets no extra query, because a survey reads its settings anyway
-     */
-    CompletionStage<Void> refresh(NodeReply info, NodeAddress server, boolean isFirst) {
+    /** Asks for the settings that matter by a reply to INFO. The stage never fails. */
+    CompletionStage<Void> refresh(NodeReply info, NodeAddress server) {
         String text = info.exact();
         // without a good replica, INFO alone proves that writes are refused
-        boolean countsReplicas = !isFirst && text.contains(GOOD_REPLICAS) && !text.contains(GOOD_REPLICAS + "0");
+        boolean countsReplicas = text.contains(GOOD_REPLICAS) && !text.contains(GOOD_REPLICAS + "0");
         return readWantedReplicas(server, countsReplicas)
                 .thenCompose(any -> readSnapshotSettings(server, text.contains(FAILED_SNAPSHOT)))
                 .exceptionally(closed -> null);
