@@ -21,8 +21,12 @@ record Claims(
         List<Dossier> members,
         List<Dossier> witnesses,
         Moment now) {
-    /** A master that a report names. */
-    record Named(Dossier master, Evidence.Reporter by, Span at) {}
+    /**
+     * A master that a report names.
+     *
+     * @param since the first of the reports that have named it without a break
+     */
+    record Named(Dossier master, Evidence.Reporter by, Span since, Span at) {}
 
     /** Whether clients can be sent to this master. Without Sentinels, they may know any master. */
     boolean isRouted(Dossier master) {
@@ -50,7 +54,8 @@ record Claims(
                         parts,
                         member.lastRole().map(role -> role.claim().slots()).orElse(SlotSet.EMPTY),
                         List.of(),
-                        List.of(new Named(member, Evidence.Reporter.LAB, member.firstSilence())));
+                        List.of(new Named(
+                                member, Evidence.Reporter.LAB, member.firstSilence(), member.firstSilence())));
             }
         }
         for (Map.Entry<Named, SlotSet> route : routes.entrySet()) {

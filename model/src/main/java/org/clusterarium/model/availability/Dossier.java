@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ final class Dossier {
     private Optional<Span> roleBegan = Optional.empty();
     private Optional<Report> report = Optional.empty();
     private Map<NodeId, Sight> sights = Map.of();
+    private Map<NodeId, Span> namedSince = Map.of();
     private Optional<NoAnswer> silence = Optional.empty();
     private Span firstSilence = Span.at(0);
     private boolean isLost;
@@ -74,6 +76,11 @@ final class Dossier {
                 dated.replaceAll((other, sight) ->
                         dated(stillLost(other, sight), Optional.ofNullable(sights.get(other)), said.at()));
                 sights = dated;
+                Map<NodeId, Span> named = new HashMap<>();
+                said.routes()
+                        .forEach(
+                                route -> named.put(route.master(), namedSince.getOrDefault(route.master(), said.at())));
+                namedSince = named;
                 report = Optional.of(said);
                 silence = silence.filter(_ -> said.kind() != Evidence.Reporter.SENTINEL);
             }
@@ -160,6 +167,11 @@ final class Dossier {
                 && (said.kind() == Evidence.Reporter.SENTINEL
                         ? now.micros() - said.at().latestMicros() <= Tolerances.SENTINEL_MICROS
                         : now.counts(said.at())));
+    }
+
+    /** The first of its reports since which it has named a master of its last report. */
+    Span namedSince(NodeId master) {
+        return Objects.requireNonNull(namedSince.get(master));
     }
 
     Optional<Sight> sightOf(NodeId other) {

@@ -135,7 +135,13 @@ public final class Ledger {
             for (Route route : report.routes()) {
                 members.computeIfAbsent(shards.of(route), _ -> new ArrayList<>());
                 routes.computeIfAbsent(shards.of(route), _ -> new LinkedHashMap<>())
-                        .put(new Claims.Named(dossier(route.master()), report.kind(), report.at()), route.slots());
+                        .put(
+                                new Claims.Named(
+                                        dossier(route.master()),
+                                        report.kind(),
+                                        witness.namedSince(route.master()),
+                                        report.at()),
+                                route.slots());
             }
         }
         dossiers.values().stream()

@@ -95,7 +95,7 @@ final class Rules {
                 .toList();
         List<Proof> proofs = asked.stream()
                 .flatMap(master -> (claims.masters().contains(master)
-                                ? ownWord(master)
+                                ? ownWord(master).filter(word -> followsRoutes(word, claims))
                                 : Loss.judge(master, claims).or(() -> readOnly(master, claims)))
                         .stream())
                 .toList();
@@ -110,6 +110,12 @@ final class Rules {
         return Stream.concat(proofs.stream().map(Proof::at), replicas)
                 .reduce(Span::with)
                 .map(decisive(proofs)::with);
+    }
+
+    /** A rival can have served the clients until the Sentinels named another master, so an older refusal of that one proves nothing. */
+    private static boolean followsRoutes(Proof word, Claims claims) {
+        return claims.masters().stream().allMatch(claims::isRouted)
+                || claims.bySentinels().stream().allMatch(route -> route.since().isBefore(word.at()));
     }
 
     /** Clients were served until the last of several masters was lost. */
@@ -139,19 +145,17 @@ final class Rules {
 
     /** A server answers as a replica, all Sentinels still name it as the master, and it answers as a replica again. */
     private static Optional<Proof> readOnly(Dossier server, Claims claims) {
-        List<Span> named = claims.bySentinels().stream()
+        List<Claims.Named> named = claims.bySentinels().stream()
                 .filter(route -> route.master().equals(server))
-                .map(Claims.Named::at)
                 .toList();
+        Optional<Span> asked = named.stream().map(Claims.Named::at).reduce(Span::with);
         return server.role(claims.now())
                 .filter(role -> role.master().isPresent())
-                .flatMap(role -> server.roleBegan())
-                .filter(demotion -> named.stream().allMatch(demotion::isBefore))
-                .flatMap(demotion -> named.stream().reduce(Span::with))
-                .map(at -> refusal(
-                        Cause.READ_ONLY,
-                        server,
-                        at.with(server.lastRole().orElseThrow().at())));
+                .filter(role -> named.stream()
+                        .allMatch(route -> server.roleBegan().orElseThrow().isBefore(route.at())
+                                && route.since().isBefore(role.at())))
+                .flatMap(role -> asked.map(role.at()::with))
+                .map(at -> refusal(Cause.READ_ONLY, server, at));
     }
 
     static Proof refusal(Cause cause, Dossier master, Span at) {

@@ -148,8 +148,8 @@ public sealed interface SentinelFinding extends Finding {
         }
     }
 
-    /** Sentinels send clients to different servers. */
-    @Judgement(area = Area.SENTINELS, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
+    /** Sentinels send clients to different servers. Whether that is an outage depends on those servers, so the ledger decides it. */
+    @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("SentinelsDisagree")
     record Disagree(String master, List<NodeId> servers) implements SentinelFinding {
         public Disagree {

@@ -26,6 +26,9 @@ final class HostSymptoms {
     private final Consumer<Symptom> report;
     private final Map<String, Symptom> symptoms = new HashMap<>();
 
+    /** When each server last failed to answer this program. */
+    private final Map<NodeId, Long> silentMicros = new HashMap<>();
+
     /** @param report is given each symptom that begins */
     HostSymptoms(Consumer<Symptom> report) {
         this.report = report;
@@ -37,6 +40,10 @@ final class HostSymptoms {
      */
     void note(PollResult now, Map<NodeId, Symptom> lost, Set<NodeId> failed, long changeMicros) {
         DeploymentSnapshot poll = now.snapshot();
+        silentMicros.keySet().retainAll(poll.nodes().keySet());
+        poll.nodes().keySet().stream()
+                .filter(node -> !poll.answers(node))
+                .forEach(node -> silentMicros.put(node, poll.timeMicros()));
         List<HostStatus> hit = poll.hosts().size() < 2
                 ? List.of()
                 : poll.hosts().stream()
@@ -66,7 +73,7 @@ final class HostSymptoms {
     }
 
     /** One silent process says nothing about its host. */
-    private static Optional<Function<OptionalLong, IncidentFact>> cause(
+    private Optional<Function<OptionalLong, IncidentFact>> cause(
             HostStatus host, List<Long> starts, long since, DeploymentSnapshot poll) {
         List<SentinelReport> sentinels = poll.sentinels().all().stream()
                 .filter(one -> host.has(one.address()))
@@ -75,7 +82,7 @@ final class HostSymptoms {
                 && starts.size() == host.nodes().size()
                 && starts.size() + sentinels.size() > 1
                 && starts.getLast() - starts.getFirst() <= TOGETHER_MICROS
-                && host.nodes().stream().noneMatch(poll::answers)
+                && host.nodes().stream().noneMatch(node -> poll.answers(node) || isLinked(node, poll))
                 && sentinels.stream().noneMatch(SentinelReport::answers);
         if (isDown) {
             return Optional.of(
@@ -86,8 +93,7 @@ final class HostSymptoms {
                         || Stream.concat(
                                         host.nodes().stream().flatMap(node -> lostByServer(node, poll)),
                                         sentinels.stream().flatMap(sentinel -> lostBySentinel(sentinel, poll)))
-                                .anyMatch(other ->
-                                        poll.answers(other) && !host.nodes().contains(other)));
+                                .anyMatch(other -> !host.nodes().contains(other)));
         return isCutOff
                 ? Optional.of(until -> new IncidentFact.HostCutOff(
                         since, host.host().name(), host.nodes(), poll.topology().has(Capability.BUS), until))
@@ -120,18 +126,39 @@ final class HostSymptoms {
     }
 
     /** Only a cluster node that has lost most masters counts. A broken replication link does not: a server that is paused has one too. */
-    private static Stream<NodeId> lostByServer(NodeId server, DeploymentSnapshot poll) {
+    private Stream<NodeId> lostByServer(NodeId server, DeploymentSnapshot poll) {
         return Stream.ofNullable(poll.views().get(server))
                 .filter(view -> !view.hasMajority())
                 .flatMap(view -> view.nodes().stream())
-                .filter(other -> other.has(NodeFlag.PFAIL))
+                .filter(other -> other.has(NodeFlag.PFAIL) && hasLongAnswered(other.id(), poll.timeMicros()))
                 .map(ClusterNode::id);
     }
 
-    private static Stream<NodeId> lostBySentinel(SentinelReport sentinel, DeploymentSnapshot poll) {
+    /** A witness takes a moment to notice that a server is back, and that is no cut. */
+    private boolean hasLongAnswered(NodeId server, long witnessMicros) {
+        return Optional.ofNullable(silentMicros.get(server))
+                .filter(micros -> witnessMicros - micros <= TOGETHER_MICROS)
+                .isEmpty();
+    }
+
+    /** Whether all cluster nodes that answer are still in touch with a server. They are if it only pauses its clients. */
+    private static boolean isLinked(NodeId server, DeploymentSnapshot poll) {
+        List<ClusterNode> seen = poll.views().entrySet().stream()
+                .filter(view -> poll.answers(view.getKey()))
+                .flatMap(view -> view.getValue().node(server).stream())
+                .toList();
+        return poll.topology().has(Capability.BUS)
+                && !seen.isEmpty()
+                && seen.stream()
+                        .allMatch(
+                                node -> node.linkConnected() && !node.has(NodeFlag.PFAIL) && !node.has(NodeFlag.FAIL));
+    }
+
+    private Stream<NodeId> lostBySentinel(SentinelReport sentinel, DeploymentSnapshot poll) {
         return poll.topology().nodes().stream()
                 .filter(server ->
-                        poll.sentinels().reportingDown(server.address()).contains(sentinel))
+                        poll.sentinels().reportingDown(server.address()).contains(sentinel)
+                                && hasLongAnswered(server.id(), sentinel.asOfMicros()))
                 .map(ClusterNode::id);
     }
 }

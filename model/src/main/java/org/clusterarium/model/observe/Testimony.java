@@ -45,6 +45,10 @@ public final class Testimony {
             return state;
         }
         Testimony testimony = new Testimony();
+        Span earlier = Span.at(state.timeMicros() - Tolerances.PROBE_MICROS);
+        state.sentinels().all().stream()
+                .filter(SentinelReport::answers)
+                .forEach(sentinel -> testimony.ledger.accept(Witnesses.ofSentinel(sentinel, earlier)));
         DeploymentSnapshot judged = state;
         for (long ageMicros : new long[] {Tolerances.answerMicros(1), 2, 1, 0}) {
             Question question = Question.at(Span.at(state.timeMicros() - ageMicros));
@@ -177,7 +181,10 @@ public final class Testimony {
         long earlierMicros = Optional.ofNullable(sentinelMicros.put(sentinel.key(), sentinel.asOfMicros()))
                 .orElse(Long.MIN_VALUE);
         if (earlierMicros != sentinel.asOfMicros()) {
-            ledger.accept(Witnesses.ofSentinel(sentinel, earlierMicros));
+            // the question was sent after the previous answer had arrived
+            long answeredMicros = sentinel.asOfMicros();
+            long askedMicros = Math.clamp(earlierMicros, answeredMicros - Tolerances.answerMicros(0), answeredMicros);
+            ledger.accept(Witnesses.ofSentinel(sentinel, new Span(askedMicros, answeredMicros)));
         }
     }
 }

@@ -14,7 +14,6 @@ import org.clusterarium.model.availability.Evidence.Reporter;
 import org.clusterarium.model.availability.Evidence.Route;
 import org.clusterarium.model.availability.Evidence.Sight;
 import org.clusterarium.model.availability.Span;
-import org.clusterarium.model.availability.Tolerances;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.AddressId;
@@ -29,8 +28,8 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Reads what cluster nodes, replicas and Sentinels say about masters. Their times become ages, because the clocks of other machines can be wrong. */
 final class Witnesses {
-    /** A cluster node sends a ping each second, so the newest time in its view is about this much older than its clock at most. */
-    private static final long PING_MICROS = 1_100_000;
+    /** A cluster node takes over the time of a pong from gossip, if that lies no further in its future than this. */
+    private static final long GOSSIP_MICROS = 500_000;
 
     /**
      * The replication link of a replica.
@@ -73,7 +72,7 @@ final class Witnesses {
             // no client can be sent to an owner without an address
             if (!heard.contains(owner.id()) && !owner.has(NodeFlag.NOADDR)) {
                 routes.add(new Route("", owner.id(), owner.slots(), List.of()));
-                Sight sight = question.view().isPresent() ? sight(owner, view, question.viewed()) : sight(owner);
+                Sight sight = question.view().isPresent() ? sight(owner, view, question) : sight(owner);
                 sights.put(owner.id(), self.masterId().equals(Optional.of(owner.id())) ? link.addTo(sight) : sight);
             }
         }
@@ -85,21 +84,22 @@ final class Witnesses {
     }
 
     /** A flag can be hearsay, and outlasts a return, so it counts only while the node's own ping waits. */
-    private static Sight sight(ClusterNode master, ClusterTopology view, Span at) {
+    private static Sight sight(ClusterNode master, ClusterTopology view, Question question) {
         long newestMillis = view.nodes().stream()
                 .mapToLong(node -> Math.max(node.pingSentMillis(), node.pongReceivedMillis()))
                 .max()
                 .orElseThrow();
         boolean waits = master.pingSentMillis() != 0;
         boolean isLost = !master.linkConnected() || waits && isFlagged(master);
-        boolean hasClock =
-                view.nodes().stream().anyMatch(node -> node.pongReceivedMillis() != 0 && node.pingSentMillis() == 0);
+        long clockMillis = question.clockMicros() / 1_000;
         return new Sight(
                 isLost ? Contact.LOST : waits ? Contact.WAITS : Contact.REACHES,
-                hasClock && master.pongReceivedMillis() != 0
-                        ? ago(at.earliestMicros() - PING_MICROS, newestMillis - master.pongReceivedMillis())
+                master.pongReceivedMillis() != 0 && master.pongReceivedMillis() <= clockMillis
+                        ? ago(question.at().earliestMicros() - GOSSIP_MICROS, clockMillis - master.pongReceivedMillis())
                         : OptionalLong.empty(),
-                waits ? ago(at.latestMicros(), newestMillis - master.pingSentMillis()) : OptionalLong.empty());
+                waits
+                        ? ago(question.viewed().latestMicros(), newestMillis - master.pingSentMillis())
+                        : OptionalLong.empty());
     }
 
     private static boolean isFlagged(ClusterNode node) {
@@ -124,11 +124,7 @@ final class Witnesses {
                 master.map(id -> Map.of(id, link.addTo(Sight.of(linked)))).orElse(Map.of()));
     }
 
-    /** @param earlierMicros when its previous answer arrived, after which the question was sent */
-    static Report ofSentinel(SentinelReport sentinel, long earlierMicros) {
-        long answeredMicros = sentinel.asOfMicros();
-        Span at = new Span(
-                Math.clamp(earlierMicros, answeredMicros - Tolerances.answerMicros(0), answeredMicros), answeredMicros);
+    static Report ofSentinel(SentinelReport sentinel, Span at) {
         List<Route> routes = new ArrayList<>();
         Map<NodeId, Sight> sights = new HashMap<>();
         for (MasterReport master : sentinel.masters()) {
@@ -139,7 +135,9 @@ final class Witnesses {
                     id,
                     SlotSet.ALL,
                     master.servers().stream().map(AddressId::of).toList()));
-            sights.put(id, sight(named, at));
+            Sight sight = sight(named, at);
+            // its clock has jumped, so its ages are wrong
+            sights.put(id, sentinel.inTilt() ? Sight.of(sight.contact()) : sight);
         }
         return new Report(at, sentinel.key(), Reporter.SENTINEL, routes, sights);
     }

@@ -22,7 +22,7 @@ class HealthTest {
     private static final Map<HealthState, String> STATES = Map.of(
             HealthState.OUTAGE,
             """
-            AclRefusesReads AclRefusesWrites AddressShared AllStopped ClientsPaused ClientsRefused LabClientRefused ClusterDown KeysHidden KeysStranded MasterSilent MemoryFull MigrationTargetLost NoMajority NoMaster NoRedirects SentinelsDisagree
+            AclRefusesReads AclRefusesWrites AddressShared AllStopped ClientsPaused ClientsRefused LabClientRefused ClusterDown KeysHidden KeysStranded MasterSilent MemoryFull MigrationTargetLost NoMajority NoMaster NoRedirects
             SlotsClaimedTwice SlotsOfFailedOwner SlotsOfLostOwner SlotsWithoutOwner SplitMasters TooFewReplicas
             ReplicaEmptied HostnamesMissing NameUsedTwice RefusesCommands WatchedMasterDown WatchedMasterIsReplica WritesDenied
             """,
@@ -32,6 +32,7 @@ class HealthTest {
             """,
             HealthState.AT_RISK,
             """
+            SentinelsDisagree
             ClientsAlmostFull CopiesHidden FewMasters NoAutomaticFailover NoSpareReplica ReplicaLacksUsers ReplicaNeedsReplicas ReplicationLoop
             AddressLost ConfigurationDiffers CopyRepeats DiskRefused ImportRepeats OperationUnfinished ReplicaMissing UnlistedMaster
             ReplicaLacksKeys ReplicaTooOld ReplicaTooSmall DownAfterShort EpochCollision FewSentinels

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
@@ -323,7 +322,8 @@ class SentinelCheckTest {
                     .extracting(FailoverOutlook::usable, FailoverOutlook::spare)
                     .containsExactly(2, 0);
             assertThat(SentinelCheck.check(reports, Optional.empty()))
-                    .anyMatch(finding -> finding.state() == HealthState.OUTAGE)
+                    .hasAtLeastOneElementOfType(
+                            host == 2 ? SentinelFinding.Disagree.class : SentinelFinding.NameUsedTwice.class)
                     .doesNotHaveAnyElementsOfTypes(SentinelFinding.Idle.class);
         }
     }

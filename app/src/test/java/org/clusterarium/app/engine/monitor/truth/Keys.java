@@ -99,18 +99,41 @@ record Keys(World world, int slot, Set<NodeAddress> servers, List<Period> period
                     case READ_ONLY -> !takesWrites(period);
                     default ->
                         (cause.stopsWrites() ? !takesWrites(period) : !isServed(period))
-                                && period.refusals().contains(ERRORS.getOrDefault(cause, cause.name()));
+                                && (period.refusals().contains(ERRORS.getOrDefault(cause, cause.name()))
+                                        || isBehindAcl(cause, period));
                 };
             case Service.Unknown _ -> true;
         };
     }
 
-    /** Whether a master counts as lost because neither the observer nor a witness reached it. */
+    /** A server checks its ACL first, so no client sees a further cause. That one must have been drawn, then. */
+    private boolean isBehindAcl(Cause cause, Period period) {
+        return period.refusals().contains("NOPERM")
+                && world.script().events().stream()
+                        .filter(event -> world.startMicros() + event.atMillis() * 1000 <= period.toMicros())
+                        .anyMatch(event -> switch (cause) {
+                            case MEMORY -> event.what() == Event.What.FULL_MEMORY;
+                            case REPLICAS -> event.what() == Event.What.MIN_REPLICAS;
+                            case PAUSED ->
+                                event.what() == Event.What.PAUSE_WRITES || event.what() == Event.What.PAUSE_ALL;
+                            case DISK, LOADING, CLUSTER_DOWN -> event.what().group == Event.Group.FAULT;
+                            default -> false;
+                        });
+    }
+
+    /** Whether a master of this service counts as lost because neither the observer nor a witness reached it. */
     boolean isAssumed(Service service, long fromMicros, long toMicros) {
         return service instanceof Service.Refused(Cause cause, Optional<NodeId> master)
                 && cause == Cause.LOST
-                && world.isObserverDisturbed(fromMicros, toMicros)
-                && world.truth().wasLostToAPeer(addressOf(master.orElseThrow()), fromMicros, toMicros);
+                && isAssumedLost(master.orElseThrow(), fromMicros, toMicros);
+    }
+
+    boolean isAssumedLost(NodeId master, long fromMicros, long toMicros) {
+        // servers that follow each other in a circle get no link
+        return world.isObserverDisturbed(fromMicros, toMicros)
+                && (world.truth().wasLostToAPeer(addressOf(master), fromMicros, toMicros)
+                        || !servers.isEmpty()
+                                && was(period -> period.refusals().contains("NOOWNER"), fromMicros, toMicros));
     }
 
     private NodeAddress addressOf(NodeId node) {

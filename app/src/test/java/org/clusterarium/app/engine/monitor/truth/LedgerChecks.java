@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.truth.Truth.Period;
 import org.clusterarium.model.availability.Cause;
 import org.clusterarium.model.availability.Service;
@@ -11,10 +12,14 @@ import org.clusterarium.model.availability.Span;
 import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.availability.Tolerances;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.NodeId;
 
 /** Compares the stretches of each snapshot with the truth. */
 final class LedgerChecks {
     private static final long ANSWER_MICROS = Tolerances.answerMicros(20);
+    /** A round waits up to half a second for its answers, and the next one follows a second later. */
+    private static final long TWO_POLLS_MICROS = 3_000_000;
+
     private static final Set<String> PROBED = Set.of("PAUSED", "NOPERM");
 
     /** After a fault of the observer, its connections and its probes are back within this time. */
@@ -47,6 +52,7 @@ final class LedgerChecks {
                         .noneMatch(old -> old.service().equals(stretch.service())
                                 && old.began().equals(stretch.began()))) {
                     checkBeginning(stretch, snapshot.timeMicros());
+                    checkWidth(stretch, before, snapshot.timeMicros());
                 }
                 known = stretch.service().equals(Service.UNKNOWN) ? known : stretch.service();
             }
@@ -91,7 +97,9 @@ final class LedgerChecks {
         Span began = stretch.began();
         long fromMicros = Math.max(began.earliestMicros(), play.world().startMicros());
         boolean isAssumed = keys.isAssumed(service, fromMicros, nowMicros)
-                || keys.isAssumed(known, fromMicros - ANSWER_MICROS, nowMicros);
+                || keys.isAssumed(known, fromMicros - ANSWER_MICROS, nowMicros)
+                || service instanceof Service.Contested(NodeId one, NodeId other)
+                        && Stream.of(one, other).anyMatch(rival -> keys.isAssumedLost(rival, fromMicros, fromMicros));
         if (isAssumed
                 || service.equals(Service.UNKNOWN)
                 || service.equals(Service.SERVED) && keys.was(LedgerChecks::needsProbe, fromMicros, nowMicros)) {
@@ -108,6 +116,24 @@ final class LedgerChecks {
                         fromMicros,
                         began.latestMicros())) {
             report("late start of " + name(service), nowMicros, stretch);
+        }
+    }
+
+    /** With a healthy observer, a border is known within two polls. Only the start of a contest and the return of a silent master have no such bound. */
+    private void checkWidth(Stretch stretch, List<Stretch> before, long nowMicros) {
+        Span began = stretch.began();
+        List<Service> sides = Stream.concat(before.stream(), Stream.of(stretch))
+                .map(Stretch::service)
+                .toList();
+        boolean isBounded = before.size() == 1
+                && sides.stream().allMatch(side -> side instanceof Service.Served || side instanceof Service.Refused)
+                && !(sides.getFirst() instanceof Service.Refused refused && refused.cause() == Cause.LOST)
+                && !play.world().isObserverDisturbed(began.earliestMicros() - RECOVERY_MICROS, nowMicros);
+        long boundMicros = sides.stream().anyMatch(LedgerChecks::isProbed)
+                ? Tolerances.PROBE_MICROS + 2 * ANSWER_MICROS
+                : TWO_POLLS_MICROS;
+        if (isBounded && began.latestMicros() - began.earliestMicros() > boundMicros) {
+            report("wide start of " + name(stretch.service()), nowMicros, stretch);
         }
     }
 
@@ -143,7 +169,9 @@ final class LedgerChecks {
                 || troubles.size() == 1
                         && troubles.getFirst().who().role() == Event.Who.Role.MASTER
                         && switch (play.world().script().shape().kind()) {
-                            case CLUSTER, SENTINELS -> true;
+                            // the bus of a paused node goes on
+                            case CLUSTER -> troubles.getFirst().what() != Event.What.PAUSE_ALL;
+                            case SENTINELS -> true;
                             case REPLICATION ->
                                 troubles.getFirst().what() == Event.What.KILL
                                         && play.world().script().shape().replicas() > 0;

@@ -7,6 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.Situation;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.views.timeline.Phase;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,11 +32,37 @@ class NoFalseStatementTest {
                 .toList();
     }
 
+    /** Every tenth seed is played a second time, while views read it. */
+    static List<Play.Fault> faultsOf(World.Script script) {
+        Play play = Play.of(script);
+        List<Play.Fault> faults = new ArrayList<>(faults(play));
+        if (script.seed() % 10 == 0
+                && !statements(play).equals(statements(Play.of(script, NoFalseStatementTest::look)))) {
+            faults.add(new Play.Fault("unequal plays", "the second play has other statements"));
+        }
+        return faults;
+    }
+
+    private static void look(Timeline timeline, long nowMicros) {
+        Phase.of(timeline, nowMicros);
+        FailoverStory.latest(timeline, nowMicros);
+        Situation.at(timeline, nowMicros);
+    }
+
+    private static List<?> statements(Play play) {
+        Timeline timeline = play.watched().session().timeline();
+        return List.of(
+                play.snapshots().stream().map(DeploymentSnapshot::stretches).toList(),
+                play.watched().statuses(),
+                play.watched().notifications(),
+                Phase.of(timeline, timeline.endMicros()));
+    }
+
     @Test
     void theMonitorSaysNothingFalse() {
         Map<String, List<Long>> failedSeeds = new TreeMap<>();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            for (String check : faults(Play.of(World.draw(seed))).stream()
+            for (String check : faultsOf(World.draw(seed)).stream()
                     .map(Play.Fault::check)
                     .distinct()
                     .toList()) {
@@ -48,13 +79,13 @@ class NoFalseStatementTest {
     /** Leaves out each event that the fault does not need. */
     private static String shortest(World.Script script, String check) {
         for (int i = script.events().size() - 1; i >= 0 && !Boolean.getBoolean("truth.whole"); i--) {
-            if (faults(Play.of(script.without(i))).stream()
+            if (faultsOf(script.without(i)).stream()
                     .anyMatch(fault -> fault.check().equals(check))) {
                 script = script.without(i);
             }
         }
         return script + "\n"
-                + faults(Play.of(script)).stream()
+                + faultsOf(script).stream()
                         .filter(fault -> fault.check().equals(check))
                         .findFirst()
                         .orElseThrow()

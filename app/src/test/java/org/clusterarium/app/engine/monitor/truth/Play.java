@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.trace.Timeline;
 
 /** A script that was played to its end, with each snapshot of its monitor. */
 record Play(WatchedWorld watched, List<DeploymentSnapshot> snapshots, List<Keys> keys) {
@@ -16,19 +18,26 @@ record Play(WatchedWorld watched, List<DeploymentSnapshot> snapshots, List<Keys>
     record Fault(String check, String text) {}
 
     static Play of(World.Script script) {
+        return of(script, (_, _) -> {});
+    }
+
+    /** @param view gets the timeline and the present moment every ten seconds */
+    static Play of(World.Script script, ObjLongConsumer<Timeline> view) {
         World world = new World(script);
         NavigableMap<Long, DeploymentSnapshot> snapshots = new TreeMap<>();
         try (WatchedWorld watched = new WatchedWorld(world)) {
             for (long micros = COPY_MICROS; micros <= script.playMicros(); micros += COPY_MICROS) {
-                world.simulation().after(micros, () -> copy(watched, snapshots));
+                world.simulation().after(micros, () -> copy(watched, snapshots, view));
             }
             world.play(watched);
             return new Play(watched, new ArrayList<>(snapshots.values()), Keys.of(world));
         }
     }
 
-    private static void copy(WatchedWorld watched, NavigableMap<Long, DeploymentSnapshot> snapshots) {
+    private static void copy(
+            WatchedWorld watched, NavigableMap<Long, DeploymentSnapshot> snapshots, ObjLongConsumer<Timeline> view) {
         if (!watched.statuses().isEmpty()) {
+            view.accept(watched.session().timeline(), watched.time().nowMicros());
             watched.session()
                     .timeline()
                     .snapshots(snapshots.isEmpty() ? 0 : snapshots.lastKey(), Long.MAX_VALUE)

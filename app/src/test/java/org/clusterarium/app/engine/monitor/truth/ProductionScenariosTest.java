@@ -21,6 +21,7 @@ import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.Situation;
+import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Notification;
@@ -238,6 +239,22 @@ class ProductionScenariosTest {
         assertThat(run.services(20)).containsOnly(Service.SERVED, Service.UNKNOWN);
         assertThat(run.situationAt(run.snapshotAt(15))).isInstanceOf(Situation.Unread.class);
         assertThat(run.services(40)).containsOnly(Service.UNKNOWN);
+    }
+
+    @Test
+    void oldAnswersAreUnknownForTheListAsForThePage() {
+        Run run = Run.of(
+                50,
+                Shape.cluster(),
+                Event.at(10, What.OBSERVER_DELAY, Who.ALL).amount(4_000).lasting(25));
+
+        run.assertNoOutage();
+        assertThat(run.play.snapshots())
+                .filteredOn(poll -> poll.staleSince(poll.timeMicros()).isPresent() || SnapshotCheck.isSilent(poll))
+                .isNotEmpty()
+                .allMatch(poll ->
+                        run.statusAt((int) run.seconds(poll.timeMicros()) + 1).state() == HealthState.UNKNOWN
+                                || run.seconds(poll.timeMicros()) > 34);
     }
 
     @Test

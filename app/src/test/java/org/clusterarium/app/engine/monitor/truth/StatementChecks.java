@@ -23,6 +23,9 @@ import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.Disruption;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.views.timeline.Phase;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Compares headlines, incidents and notifications with the truth. */
@@ -57,6 +60,7 @@ final class StatementChecks {
         play.watched().statuses().getLast().what().incidents().forEach(checks::checkIncident);
         checks.checkNotifications();
         checks.checkAlarms();
+        checks.checkBar();
         return checks.faults;
     }
 
@@ -128,6 +132,23 @@ final class StatementChecks {
                         period -> !Keys.isServed(period),
                         span.earliestMicros() - EXACT_MICROS,
                         span.latestMicros() + EXACT_MICROS));
+    }
+
+    /** The story and the bar date each outage where clients had one, and a phase is red only then. */
+    private void checkBar() {
+        Timeline timeline = play.watched().session().timeline();
+        long endMicros = play.snapshots().getLast().timeMicros();
+        for (Disruption one : Disruption.upTo(timeline, endMicros)) {
+            if (one.isProven() && !was(Keys::isOutage, one.start().earliestMicros(), one.fromMicros() + EXACT_MICROS)) {
+                faults.add(play.fault("false start in the story", one.fromMicros(), one));
+            }
+        }
+        for (Phase phase : Phase.of(timeline, endMicros)) {
+            if (phase.clients() == Phase.Clients.HARMED
+                    && !was(Keys::isOutage, phase.fromMicros() - EVIDENCE_MICROS, phase.toMicros())) {
+                faults.add(play.fault("false red phase", phase.fromMicros(), phase));
+            }
+        }
     }
 
     /** What the ledger has proven for longer than a planned failover takes is in the headline, and has been announced. */
