@@ -30,6 +30,7 @@ final class Dossier {
     private Optional<NoAnswer> silence = Optional.empty();
     private Span firstSilence = Span.at(0);
     private boolean isLost;
+    private boolean mayStillRefuse;
     private long closedMicros;
 
     /** When its present process first answered. A cluster node dates all pongs to its start, so only later ones are signs of life. */
@@ -53,6 +54,8 @@ final class Dossier {
                     roleBegan = Optional.of(
                             last.map(one -> one.claim().at()).orElse(Span.at(0)).with(role.at()));
                 }
+                mayStillRefuse = role.awaitsProbe()
+                        && last.filter(one -> refusedBeforeSilence(one, role)).isPresent();
                 // what it did during a silence is unknown, so its answers before and after are no chain
                 if (silence.isPresent()) {
                     roles.clear();
@@ -90,6 +93,17 @@ final class Dossier {
                 closedMicros = isLost ? Math.max(closedMicros, none.at().earliestMicros()) : closedMicros;
             }
         }
+    }
+
+    private boolean refusedBeforeSilence(Role last, Role now) {
+        return last.process().runId().equals(now.process().runId())
+                && (mayStillRefuse
+                        || silence.isPresent() && last.refusals().stream().anyMatch(Cause::isProbed));
+    }
+
+    /** Whether a probe had found a refusal before a silence, and no probe has looked again. */
+    boolean mayStillRefuse() {
+        return mayStillRefuse;
     }
 
     /** The kernel of a master that hangs accepts a new connection. It stays lost while a question from before the last report has no answer. */

@@ -20,7 +20,7 @@ public sealed interface Evidence {
      *
      * @param master that it follows; empty for a master
      * @param refusals the causes that its replies and the probes show
-     * @param awaitsProbe whether there are signs of a pause that no probe has looked into yet
+     * @param awaitsProbe whether there are signs of a pause or an ACL that no probe has looked into yet
      */
     record Role(
             Span at,

@@ -73,7 +73,7 @@ final class Rules {
     /** A master that clients are sent to answers, and reports no refusal. */
     private static Optional<Proof> served(Claims claims) {
         return claims.masters().stream()
-                .filter(master -> claims.isRouted(master) && ownWord(master).isEmpty())
+                .filter(master -> claims.isRouted(master) && ownWord(master).isEmpty() && !master.mayStillRefuse())
                 .map(master -> new Proof(
                         Service.SERVED, master.lastRole().orElseThrow().at(), servedSince(master)))
                 .max(Comparator.comparingLong(proof -> proof.at().earliestMicros()));

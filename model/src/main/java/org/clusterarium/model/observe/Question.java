@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.ClusterTopology;
  * @param view that list with the times of pings and pongs; empty if they are unknown
  * @param clockMicros what its own clock showed during {@code at}; 0 if that is unknown
  * @param histories the replication ids of the server; empty if they are unknown
- * @param awaitsProbe whether there are signs of a pause that no probe has looked into yet
+ * @param awaitsProbe whether there are signs of a pause or an ACL that no probe has looked into yet
  */
 public record Question(
         Span at,

@@ -169,6 +169,20 @@ class LedgerTest {
     }
 
     @Test
+    void aSilenceDoesNotEndWhatAProbeHasFound() {
+        healthy();
+        master(A, Cause.ACL);
+        silent(A, Silence.UNREACHED);
+        awaitsProbe = true;
+        master(A);
+        master(A);
+        assertThat(service()).isEqualTo(Service.UNKNOWN);
+        awaitsProbe = false;
+        master(A);
+        assertThat(service()).isEqualTo(Service.SERVED);
+    }
+
+    @Test
     void aMasterThatIsPausedOrMayBeIsNoRival() {
         healthy();
         master(B);

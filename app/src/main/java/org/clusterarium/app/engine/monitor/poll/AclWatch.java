@@ -42,6 +42,9 @@ final class AclWatch implements CommandCounts.Reader {
     private final Runnable changed;
     private final Map<NodeId, Master> masters = new ConcurrentHashMap<>();
 
+    /** The masters that refused when their rules were last read. Unlike those rules, this outlasts a silence. */
+    private final Set<NodeId> refusing = ConcurrentHashMap.newKeySet();
+
     /**
      * @param surveyed tells whether this user may read the ACL of a server, which logs each refusal
      * @param changed called when the next snapshot would differ
@@ -65,7 +68,24 @@ final class AclWatch implements CommandCounts.Reader {
         }
     }
 
+    /** Whether a master refused before a silence, and its rules have not been read since. */
+    boolean awaitsProbe(NodeId id) {
+        return refusing.contains(id) && surveyed.showsAcl(id) && refusalsOf(id).isEmpty();
+    }
+
+    private Optional<Set<WriteObstacle>> refusalsOf(NodeId id) {
+        return Optional.ofNullable(masters.get(id)).flatMap(master -> master.refuses);
+    }
+
     DeploymentSnapshot addTo(DeploymentSnapshot polled) {
+        masters.forEach((id, master) -> master.refuses.ifPresent(found -> {
+            if (found.isEmpty()) {
+                refusing.remove(id);
+            } else {
+                refusing.add(id);
+            }
+        }));
+        refusing.retainAll(polled.nodes().keySet());
         masters.keySet()
                 .removeIf(id -> !polled.answers(id)
                         || polled.topology()
@@ -78,8 +98,7 @@ final class AclWatch implements CommandCounts.Reader {
     private DeploymentSnapshot mark(DeploymentSnapshot polled, WriteObstacle obstacle) {
         return polled.withObstacle(
                 obstacle,
-                status -> Optional.ofNullable(masters.get(status.id()))
-                        .flatMap(master -> master.refuses)
+                status -> refusalsOf(status.id())
                         .orElseGet(() -> inherited(status.id(), polled))
                         .contains(obstacle));
     }

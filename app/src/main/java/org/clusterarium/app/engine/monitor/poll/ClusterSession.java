@@ -309,7 +309,8 @@ public final class ClusterSession implements Deployment, AutoCloseable {
 
     private DeploymentSnapshot judge(DeploymentSnapshot poll) {
         Map<NodeId, Question> questions = new HashMap<>(poller.questions());
-        questions.replaceAll((id, question) -> pauses.awaitsProbe(id) ? question.awaitingProbe() : question);
+        questions.replaceAll(
+                (id, question) -> pauses.awaitsProbe(id) || acl.awaitsProbe(id) ? question.awaitingProbe() : question);
         return testimony.judge(poll, questions);
     }
 

@@ -277,7 +277,9 @@ final class RealChecks {
                         && isAfter(write, lost.afterMicros())
                         && concerns(lost.master(), write);
             case IncidentFact.WritesMayBeLost doubt ->
-                incident.endMicros().stream().allMatch(end -> write.sentMicros() <= incident.spanOf(end).latestMicros() + EXACT_MICROS)
+                incident.endMicros().stream()
+                                .allMatch(end -> write.sentMicros()
+                                        <= incident.spanOf(end).latestMicros() + EXACT_MICROS)
                         && isAfter(write, doubt.afterMicros())
                         && doubt.master().stream().allMatch(master -> concerns(master, write));
             default -> false;

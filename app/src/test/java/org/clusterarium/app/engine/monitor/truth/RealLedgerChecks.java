@@ -74,6 +74,7 @@ final class RealLedgerChecks {
         Service service = stretch.service();
         long fromMicros = nowMicros - (isProbed(service) ? 2 * ANSWER_MICROS : ANSWER_MICROS);
         boolean awaitsProbe = service.equals(Service.SERVED)
+                && !hasKnownAcl()
                 && keys.was(Outlook::needsProbe, fromMicros, nowMicros)
                 && (checks.isDisturbed(nowMicros, nowMicros)
                         || keys.was(outlook -> !outlook.needsProbe(), nowMicros - Tolerances.PROBE_MICROS, nowMicros));
@@ -85,6 +86,11 @@ final class RealLedgerChecks {
         if (!keys.hasAll(stretch.shard().servers())) {
             checks.fail("mixed shards", nowMicros, stretch);
         }
+    }
+
+    /** An ACL that the monitor has found ends only when it has read the rules again. */
+    private boolean hasKnownAcl() {
+        return known instanceof Service.Refused refused && refused.cause() == Cause.ACL;
     }
 
     private static boolean isProbed(Service service) {
