@@ -329,13 +329,19 @@ public record Incident(
                 .findFirst();
     }
 
-    /** Whether more than its silence shows that a master failed at that time: the incident is an outage, and no refusal of writes begins only later. */
+    /** Whether more than its silence shows that a master failed at that time. An outage that has another cause, or another start, does not. */
     public boolean provesFailure(IncidentFact.MasterFailed failed) {
-        List<IncidentFact> refused = facts.stream()
-                .filter(IncidentFact.WritesRefused.class::isInstance)
+        List<IncidentFact> causes = facts.stream()
+                .filter(fact -> fact instanceof IncidentFact.WritesRefused
+                        || fact instanceof IncidentFact.ClusterDown
+                        || fact instanceof IncidentFact.NewFinding found
+                                && found.finding().state() == HealthState.OUTAGE)
                 .toList();
         return worst == HealthState.OUTAGE
-                && (refused.isEmpty() || refused.stream().anyMatch(fact -> fact.timeMicros() <= failed.timeMicros()));
+                && (causes.isEmpty()
+                        || causes.stream()
+                                .anyMatch(fact -> fact instanceof IncidentFact.WritesRefused
+                                        && fact.timeMicros() == failed.timeMicros()));
     }
 
     /** Whether a fact shows that more has happened in a period than the silence of one master. */

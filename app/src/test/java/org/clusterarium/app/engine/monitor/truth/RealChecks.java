@@ -16,7 +16,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.truth.Event.What;
 import org.clusterarium.app.engine.monitor.truth.RealKeys.Outlook;
-import org.clusterarium.app.engine.monitor.truth.RealWriter.Answer;
 import org.clusterarium.app.engine.monitor.truth.RealWriter.Attempt;
 import org.clusterarium.app.engine.monitor.truth.WatchedServers.Said;
 import org.clusterarium.model.availability.Tolerances;
@@ -181,10 +180,13 @@ final class RealChecks {
 
     private boolean wasSilent(NodeId server, long micros) {
         NodeAddress address = watched.addressOf(server).orElseThrow();
-        return was(
-                outlook -> outlook.servers().containsKey(address) && outlook.may(address, Answer.NONE::equals),
-                micros - EXACT_MICROS,
-                micros + EVIDENCE_MICROS);
+        return mayAssume(micros - EVIDENCE_MICROS, micros + EVIDENCE_MICROS)
+                || keys.stream()
+                        .flatMap(some -> some.attempts.stream())
+                        .anyMatch(attempt -> attempt.node().address().equals(address)
+                                && attempt.answer().has(RealWriter.SILENT)
+                                && attempt.answeredMicros() >= micros - EXACT_MICROS
+                                && attempt.sentMicros() <= micros + EVIDENCE_MICROS);
     }
 
     /** Clients were refused near the start and near the end that an incident gives. */
