@@ -17,7 +17,7 @@ record Deeds(List<Deed> all) {
         CRASHED,
         SHUT_DOWN,
         PAUSED,
-        /** The process has exited. A crash report can delay that by seconds. */
+        /** The process has exited. A crash report, or a shutdown that waits for replicas, can delay that by seconds. */
         EXITED,
         CAME_BACK,
         EMPTIED,

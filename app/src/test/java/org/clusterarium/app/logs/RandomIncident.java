@@ -141,7 +141,10 @@ final class RandomIncident {
                     victim.abort();
                     note(Deeds.Kind.EXITED, victim, "");
                 }
-                case SHUT_DOWN -> victim.stop();
+                case SHUT_DOWN -> {
+                    victim.stop();
+                    note(Deeds.Kind.EXITED, victim, "");
+                }
                 default -> victim.pause();
             }
         }

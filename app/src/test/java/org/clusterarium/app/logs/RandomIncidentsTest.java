@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Random incidents on real servers of four versions: the story has no false statement, whether it gets all logs, some of them, or logs without their beginning.
+ * Random incidents on real servers of four versions: the story has no false statement and agrees with the replay, whether it gets all logs, some of them, or logs without their beginning.
  * {@code -Dincidents.folder=} keeps the logs, and reads them again in the next run.
  */
 @Tag("nightly")
@@ -138,6 +138,7 @@ class RandomIncidentsTest {
                 .distinct()
                 .toList();
         claims.stream().filter(claim -> !isTrue(claim, deeds)).forEach(claim -> falsehoods.add(what + ": " + claim));
+        Disagreements.in(report).forEach(one -> falsehoods.add(what + ": " + one));
         // all servers share one clock
         report.gaps().stream()
                 .filter(LogGap.ClockAhead.class::isInstance)

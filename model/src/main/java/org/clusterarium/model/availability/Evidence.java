@@ -58,11 +58,13 @@ public sealed interface Evidence {
         /** Clients go only where Sentinels send them. */
         SENTINEL,
         /** Knows the last claim of each master that it has halted. */
-        LAB
+        LAB,
+        /** The lines that servers and Sentinels have logged about a master. */
+        LOGS
     }
 
     /**
-     * @param name under which a Sentinel monitors the master; empty from servers
+     * @param name under which a Sentinel monitors the master; empty from servers and from logs
      * @param replicas that a Sentinel knows of this master
      */
     record Route(String name, NodeId master, SlotSet slots, List<NodeId> replicas) {}

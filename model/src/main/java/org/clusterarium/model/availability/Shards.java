@@ -28,8 +28,11 @@ final class Shards {
                     report.routes().forEach(route -> shardOf.put(route.master(), CLUSTER));
                 }
                 case REPLICA -> report.routes().forEach(route -> follow(report.node(), route.master()));
-                case SENTINEL -> report.routes().forEach(this::monitor);
-                case LAB -> {}
+                case SENTINEL ->
+                    report.routes().stream()
+                            .filter(route -> !route.name().isEmpty())
+                            .forEach(this::monitor);
+                case LAB, LOGS -> {}
             }
         } else if (evidence instanceof Evidence.Role role
                 && !role.process().histories().isEmpty()) {

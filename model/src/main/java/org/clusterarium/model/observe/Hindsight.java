@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
-/** Gives stretches to a past that no ledger has watched: server logs, and what earlier releases have stored. Snapshots must come in the order of time. */
+/** Gives stretches to what earlier releases have stored, which no ledger has watched. Snapshots must come in the order of time. */
 public final class Hindsight {
     /** The ledger proves two masters, or none, only by a sequence of answers. */
     private static final int ROUNDS = 3;
@@ -29,7 +29,7 @@ public final class Hindsight {
     }
 
     /** Judges the states that logs describe. Each began at its moment, and lasted until the next. */
-    public static List<DeploymentSnapshot> ofLogs(List<DeploymentSnapshot> states) {
+    private static List<DeploymentSnapshot> ofLogs(List<DeploymentSnapshot> states) {
         Hindsight hindsight = new Hindsight();
         return states.stream()
                 .map(state -> state.withStretches(hindsight

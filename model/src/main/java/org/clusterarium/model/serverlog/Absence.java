@@ -52,16 +52,43 @@ final class Absence {
 
     /** The time of the first sign. */
     long startMicros() {
-        return Stream.of(exit, lostLink, refusal, report, restart)
-                .filter(Objects::nonNull)
-                .mapToLong(Entry::micros)
-                .min()
-                .orElseThrow();
+        return firstMicros(Stream.of(exit, lostLink, refusal, report, restart));
+    }
+
+    private static long firstMicros(Stream<@Nullable Entry> signs) {
+        return signs.filter(Objects::nonNull).mapToLong(Entry::micros).min().orElseThrow();
     }
 
     /** When it answered again; the largest value if the logs do not show that. */
     long endMicros() {
         return end == null ? Long.MAX_VALUE : end.micros();
+    }
+
+    /** When it stopped answering, or else when that was noticed. */
+    long stopMicros() {
+        if (isStopDated()) {
+            return processEndMicros().orElseThrow();
+        }
+        // a master also loses a replica that only changes its role
+        Entry lostMaster = lostLink != null && lostLink.is(RemarkKind.MASTER_LOST) ? lostLink : null;
+        return firstMicros(Stream.of(exit, lostMaster, refusal, report, restart));
+    }
+
+    /** A report before the end of its process shows that it has hung since an unknown time. */
+    boolean isStopDated() {
+        return processEndMicros().stream().anyMatch(ended -> report == null || ended <= report.micros());
+    }
+
+    /** Whether a Sentinel has reported it as an instance of this type. */
+    boolean isReportedAs(String type) {
+        return Stream.of(report, refusal)
+                .anyMatch(line -> line != null
+                        && line.is(RemarkKind.EVENT)
+                        && line.remark().event().type().equals(type));
+    }
+
+    boolean isAgreedBySentinels() {
+        return evidence.stream().anyMatch(entry -> entry.remark().isEvent("+odown"));
     }
 
     boolean hasProcessEnded() {

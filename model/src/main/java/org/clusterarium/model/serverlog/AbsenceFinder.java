@@ -188,9 +188,7 @@ final class AbsenceFinder {
             Absence absence = findOrBeginAbsence(server, entry);
             absence.isOfMaster |= isMaster;
             absence.witnesses.add(entry.by());
-            boolean isFirstAgreement = entry.remark().isEvent("+odown")
-                    && absence.evidence.stream()
-                            .noneMatch(known -> known.remark().isEvent("+odown"));
+            boolean isFirstAgreement = entry.remark().isEvent("+odown") && !absence.isAgreedBySentinels();
             if (absence.report == null || isFirstAgreement) {
                 absence.evidence.add(entry);
             }

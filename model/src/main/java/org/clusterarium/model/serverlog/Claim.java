@@ -8,6 +8,9 @@ package org.clusterarium.model.serverlog;
  * @param number a count, or a duration in microseconds
  */
 public record Claim(Kind kind, String server, String other, long number) {
+    /** The detail of a claim about the slots of a master, and not only about the node. */
+    static final String SLOTS = "slots";
+
     /** Results come first, from the worst to the mildest. Causes follow, then notes. */
     public enum Kind {
         /** The master restarted without data, and the replicas {@code other} then copied it. */
@@ -25,7 +28,7 @@ public record Claim(Kind kind, String server, String other, long number) {
         FAILOVER,
         /** The master became a replica of {@code other}, and no log has the promotion of that one. */
         STEPPED_DOWN,
-        /** The node refused commands for {@code number} microseconds. */
+        /** The node refused commands for {@code number} microseconds. With a detail in {@code other}, that is the outage of its slots. */
         CLUSTER_WAS_DOWN,
         /** A master went down as in {@link #MASTER_LOST}, but returned. */
         MASTER_WAS_DOWN,
@@ -110,7 +113,7 @@ public record Claim(Kind kind, String server, String other, long number) {
         WRITES_STOPPED,
         /** As {@link #WRITES_STOPPED}, but only a Sentinel has logged the promotion. It learns of it from its next INFO, or from the leader. The bound leaves out a hang before the end of the process. */
         WRITES_STOPPED_AT_MOST,
-        /** The takeover came {@code number} microseconds after the first witness; the real beginning is unknown. */
+        /** The outage ended {@code number} microseconds after its first sign; the real beginning is unknown. */
         BEGINNING_UNKNOWN,
         CAME_BACK,
         /** The log of the server goes on with a node that has made itself a new id, {@code number} microseconds after the server went down. */

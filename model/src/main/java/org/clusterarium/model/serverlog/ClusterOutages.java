@@ -1,7 +1,6 @@
 package org.clusterarium.model.serverlog;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -39,10 +38,6 @@ final class ClusterOutages {
             return periods.stream()
                     .filter(period -> period.end() == null && period.start().micros() > recovered)
                     .toList();
-        }
-
-        Period longest() {
-            return Collections.max(periods, Comparator.comparingLong(Period::micros));
         }
     }
 

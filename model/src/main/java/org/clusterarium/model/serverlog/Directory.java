@@ -10,16 +10,17 @@ import org.clusterarium.model.topology.NodeId;
 final class Directory {
     private final Identities identities;
     private final Map<NodeId, Identity> byNodeId = new HashMap<>();
+    private final Map<Identity, NodeId> byIdentity = new HashMap<>();
     private final boolean isCluster;
 
     Directory(Identities identities, boolean isCluster) {
         this.identities = identities;
         this.isCluster = isCluster;
-        identities.all().forEach(this::enter);
+        identities.all().forEach(this::of);
     }
 
-    private NodeId enter(Identity identity) {
-        NodeId id = identity.nodeId();
+    NodeId of(Identity identity) {
+        NodeId id = byIdentity.computeIfAbsent(identity, Identity::nodeId);
         byNodeId.putIfAbsent(id, identity);
         return id;
     }
@@ -34,12 +35,14 @@ final class Directory {
         return identity != null && identity.log != null;
     }
 
-    /** The node at an address. Empty in a cluster if only the address is known, because the same node would appear again under its id. */
+    /** The node at an address; empty if it cannot be {@linkplain #isDrawn drawn}. */
     Optional<NodeId> at(String text) {
-        return identities
-                .at(text)
-                .filter(known -> !isCluster || known.id != null || known.log != null)
-                .map(this::enter);
+        return identities.at(text).filter(this::isDrawn).map(this::of);
+    }
+
+    /** False in a cluster if only the address is known, because the same node would appear again under its id. */
+    boolean isDrawn(Identity identity) {
+        return !isCluster || identity.id != null || identity.log != null;
     }
 
     /** Where a node is; the host is empty and the port 0 while that is unknown. */

@@ -3,19 +3,16 @@ package org.clusterarium.model.serverlog;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.serverlog.Claim.Kind;
+import org.clusterarium.model.trace.Disruption;
 
 /** Explains promotions: a client asked for them, or the master was away. */
 final class Failovers {
     private static final long SECOND = Entries.SECOND;
 
     /** A cluster gives up a requested failover after five seconds. */
-    private static final long REQUEST_MICROS = 6 * SECOND;
-
-    /** A promotion this soon after the return of the master still belongs to its absence, because an election that has begun goes on. */
-    private static final long AFTER_RETURN_MICROS = 5 * SECOND;
+    static final long REQUEST_MICROS = 6 * SECOND;
 
     /** A person who promotes a replica lets its master follow it within this time. */
     private static final long STEP_DOWN_MICROS = 60 * SECOND;
@@ -23,10 +20,12 @@ final class Failovers {
     private final Entries entries;
     private final List<Absence> absences;
     private final Obstacles obstacles;
+    private final LoggedOutages outages;
     private final Set<Absence> replaced = new HashSet<>();
     private final Set<Entry> usedRequests = new HashSet<>();
 
-    Failovers(Entries entries, List<Absence> absences, Obstacles obstacles) {
+    Failovers(Entries entries, List<Absence> absences, Obstacles obstacles, LoggedOutages outages) {
+        this.outages = outages;
         this.obstacles = obstacles;
         this.entries = entries;
         this.absences = absences;
@@ -43,7 +42,7 @@ final class Failovers {
                         && !replaced.contains(one)
                         && one.startMicros() <= promotion.micros())
                 .findFirst()
-                .filter(one -> promotion.micros() - (one.report == null ? 0 : AFTER_RETURN_MICROS) <= one.endMicros());
+                .filter(promotion::belongsTo);
         boolean isSecondMaster = absence.isEmpty() && mayHaveKeptItsMaster(promotion);
         Draft draft = new Draft(
                 new Claim(
@@ -64,7 +63,9 @@ final class Failovers {
                     }
                     draft.isPlanned = false;
                     if (promotion.hasKnownTime()) {
-                        addTimes(draft, one, promotion);
+                        outages.of(one)
+                                .flatMap(outage -> length(outage, one.server, promotion))
+                                .ifPresent(draft.notes::add);
                     }
                     if (one.end != null) {
                         draft.notes.add(Claim.of(Kind.CAME_BACK, one.server));
@@ -149,21 +150,15 @@ final class Failovers {
         };
     }
 
-    private static void addTimes(Draft draft, Absence absence, Promotion promotion) {
-        long micros = promotion.micros();
-        OptionalLong ended = absence.processEndMicros();
-        Entry report = absence.report;
-        if (ended.isPresent()
-                && ended.getAsLong() <= micros
-                && (report == null || ended.getAsLong() <= report.micros())) {
-            // an earlier return of the master does not lower the bound: it may have come back as a replica
-            boolean isBound = promotion.isToldBySentinel();
-            draft.notes.add(Claim.of(
-                    isBound ? Kind.WRITES_STOPPED_AT_MOST : Kind.WRITES_STOPPED,
-                    absence.server,
-                    (isBound ? micros : Math.min(micros, absence.endMicros())) - ended.getAsLong()));
-        } else if (report != null && report.micros() <= micros) {
-            draft.notes.add(Claim.of(Kind.BEGINNING_UNKNOWN, absence.server, micros - report.micros()));
+    /** Words the length of the outage. Empty if neither this promotion nor an earlier return of the master has ended it. */
+    private static Optional<Claim> length(Disruption outage, Identity master, Promotion promotion) {
+        Kind kind;
+        if (outage.start().earliestMicros() < outage.fromMicros() - 1) {
+            kind = Kind.BEGINNING_UNKNOWN;
+        } else {
+            kind = promotion.isToldBySentinel() ? Kind.WRITES_STOPPED_AT_MOST : Kind.WRITES_STOPPED;
         }
+        return Optional.of(Claim.of(kind, master, outage.toMicros() - outage.fromMicros()))
+                .filter(_ -> outage.toMicros() <= promotion.micros());
     }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.serverlog.Claim.Kind;
+import org.clusterarium.model.trace.Disruption;
 
 /** Derives the incidents of a deployment from the entries of its logs: what came of each, why, and which lines prove it. */
 final class IncidentFinder {
@@ -20,23 +21,26 @@ final class IncidentFinder {
     private final Entries entries;
     private final List<Absence> absences;
     private final List<Promotion> promotions;
+    private final LoggedOutages outages;
     private final Failovers failovers;
     private final Obstacles obstacles;
     private final List<Entry> removals;
     private final List<Draft> drafts = new ArrayList<>();
 
-    private IncidentFinder(Entries entries) {
+    private IncidentFinder(Entries entries, List<Absence> absences, List<Promotion> promotions, LoggedOutages outages) {
         this.entries = entries;
-        absences = AbsenceFinder.find(entries);
-        promotions = Promotion.find(entries);
+        this.absences = absences;
+        this.promotions = promotions;
+        this.outages = outages;
         obstacles = new Obstacles(entries);
         removals = Removals.probable(entries);
-        failovers = new Failovers(entries, absences, obstacles);
+        failovers = new Failovers(entries, absences, obstacles, outages);
     }
 
     /** All incidents, the worst first. Of equally bad ones, that with the longest outage of a cluster comes first, and then the newest. */
-    static List<LogIncident> find(Entries entries) {
-        return new IncidentFinder(entries).incidents();
+    static List<LogIncident> find(
+            Entries entries, List<Absence> absences, List<Promotion> promotions, LoggedOutages outages) {
+        return new IncidentFinder(entries, absences, promotions, outages).incidents();
     }
 
     private List<LogIncident> incidents() {
@@ -58,11 +62,13 @@ final class IncidentFinder {
     }
 
     private Draft explain(Absence absence) {
+        Optional<Disruption> outage = outages.of(absence);
+        boolean isOfMaster = outage.isPresent() || absence.isOfMaster;
         Kind result;
         if (absence.end == null) {
-            result = absence.isOfMaster ? Kind.MASTER_LOST : Kind.SERVER_LOST;
+            result = isOfMaster ? Kind.MASTER_LOST : Kind.SERVER_LOST;
         } else {
-            result = absence.isOfMaster ? Kind.MASTER_WAS_DOWN : Kind.SERVER_WAS_DOWN;
+            result = isOfMaster ? Kind.MASTER_WAS_DOWN : Kind.SERVER_WAS_DOWN;
         }
         Draft draft = new Draft(Claim.of(result, absence.server, witness(absence)), absence.startMicros())
                 .because(absence, entries);
@@ -73,8 +79,12 @@ final class IncidentFinder {
             // a log that begins later can lack a whole run of the server
             absence.processEndMicros().stream()
                     .filter(ended -> entries.hasLineBefore(absence.server, ended + 1))
-                    .forEach(ended ->
-                            draft.notes.add(Claim.of(Kind.DOWN_FOR, absence.server, absence.endMicros() - ended)));
+                    .forEach(ended -> draft.notes.add(Claim.of(
+                            Kind.DOWN_FOR,
+                            absence.server,
+                            outage.filter(one -> one.toMicros() == absence.endMicros())
+                                    .map(one -> one.toMicros() - one.fromMicros())
+                                    .orElse(absence.endMicros() - ended))));
         } else if (absence.end == null) {
             newStart(absence)
                     .ifPresent(start -> draft.notes.add(
@@ -105,15 +115,23 @@ final class IncidentFinder {
     }
 
     private Draft explain(ClusterOutages.Outage outage) {
-        List<ClusterOutages.Period> lasting = outage.lasting();
-        ClusterOutages.Period period = lasting.isEmpty() ? outage.longest() : lasting.getFirst();
+        List<ClusterOutages.Period> unended = outage.lasting();
+        List<ClusterOutages.Period> lasting = outage.periods().stream()
+                .filter(one ->
+                        outages.endOf(one).map(end -> end == Long.MAX_VALUE).orElse(unended.contains(one)))
+                .toList();
+        ClusterOutages.Period period = lasting.isEmpty()
+                ? Collections.max(
+                        outage.periods(),
+                        Comparator.comparing((ClusterOutages.Period one) ->
+                                        outages.endOf(one).isPresent())
+                                .thenComparingLong(one -> wasDown(one).number()))
+                : lasting.getFirst();
         Entry start = period.start();
         String nodes =
                 lasting.stream().map(one -> one.start().by().name()).sorted().collect(Collectors.joining(", "));
         Draft draft = new Draft(
-                lasting.isEmpty()
-                        ? Claim.of(Kind.CLUSTER_WAS_DOWN, start.by(), period.micros())
-                        : new Claim(Kind.CLUSTER_STAYS_DOWN, nodes, "", lasting.size()),
+                lasting.isEmpty() ? wasDown(period) : new Claim(Kind.CLUSTER_STAYS_DOWN, nodes, "", lasting.size()),
                 outage.startMicros());
         List<Absence> away = absences.stream()
                 .filter(one -> one.startMicros() <= start.micros() + Entries.SECOND
@@ -140,6 +158,14 @@ final class IncidentFinder {
         Stream.of(start, period.end()).filter(Objects::nonNull).forEach(draft.evidence::add);
         draft.followsRemoval = removals.contains(start);
         return draft;
+    }
+
+    /** The outage of a master's slots. If the ledger has found none, only what the node has logged about itself. */
+    private Claim wasDown(ClusterOutages.Period period) {
+        Entry start = period.start();
+        return outages.endOf(period)
+                .map(end -> new Claim(Kind.CLUSTER_WAS_DOWN, start.by().name(), Claim.SLOTS, end - start.micros()))
+                .orElseGet(() -> Claim.of(Kind.CLUSTER_WAS_DOWN, start.by(), period.micros()));
     }
 
     /** Whether the node has learned of this failure just before it declared the cluster down. Only the failure of a master has that effect. */

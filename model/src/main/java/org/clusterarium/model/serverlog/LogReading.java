@@ -11,10 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.observe.Hindsight;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.recording.Recording;
-import org.clusterarium.model.serverlog.Silence.Statement;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -65,8 +63,10 @@ public final class LogReading {
         if (!gaps.isEmpty()) {
             entries = new Entries(reading.servers, reading.identities, reading.ahead);
         }
-        Recording recording = reading.recording(name);
-        List<LogIncident> incidents = IncidentFinder.find(entries);
+        List<Absence> absences = AbsenceFinder.find(entries);
+        List<Promotion> promotions = Promotion.find(entries, absences);
+        Recording recording = reading.recording(name, entries, Silence.of(entries, absences, promotions), promotions);
+        List<LogIncident> incidents = IncidentFinder.find(entries, absences, promotions, new LoggedOutages(recording));
         GapFinder finder = new GapFinder(reading.directory, reading.servers);
         notUnderstood(entries).ifPresent(gaps::add);
         gaps.addAll(finder.find(recording.snapshots().getLast(), reading.ahead));
@@ -102,39 +102,27 @@ public final class LogReading {
                         new LogGap.NotUnderstood(unknown.size(), first.remark().quote()));
     }
 
-    private Recording recording(String name) {
-        List<Statement> statements = new ArrayList<>();
-        for (LoggedServer server : servers) {
-            long shift = ahead.getOrDefault(server, 0L);
-            NodeId by = directory.of(server);
-            server.remarks().forEach(remark -> statements.add(new Statement(by, remark.at(remark.micros() - shift))));
-        }
-        statements.sort(Statement.BY_TIME);
+    private Recording recording(String name, Entries entries, List<Silence> silences, List<Promotion> promotions) {
         long from = servers.stream().mapToLong(this::from).min().orElse(0);
         long to = servers.stream().mapToLong(this::to).max().orElse(from);
-        // a Sentinel that stops is no server, and must not be drawn as a dead master
-        List<NodeId> sentinels = servers.stream()
-                .filter(LoggedServer::isSentinel)
-                .map(directory::of)
-                .toList();
-        List<Silence> silences = Silence.of(statements, directory).stream()
-                .filter(silence -> !sentinels.contains(silence.node()))
-                .toList();
         LogReplay replay =
                 new LogReplay(directory, members(), new SnapshotBuilder(isCluster ? Shape.LOGGED : Shape.REPLICATION));
-        replay.run(from, statements, silences);
+        replay.run(from, entries, silences, promotions);
         if (!described.assignedSlots().isEmpty()) {
             // replay again with slots: only the promotions of the first replay tell who owned them at the start
             Map<NodeId, Member> owners = members();
             // a former master may be known only from the line about its successor
-            firstOwners(replay.events())
-                    .forEach((node, slots) ->
-                            owners.computeIfAbsent(node, id -> new Member(id, directory.address(id))).slots = slots);
+            firstOwners(replay.events()).forEach((node, slots) -> {
+                Member owner = owners.computeIfAbsent(node, id -> new Member(id, directory.address(id)));
+                // its log can begin after it has become a replica
+                owner.promote(Optional.empty());
+                owner.slots = slots;
+            });
             addFirstMasters(owners);
             replay = new LogReplay(directory, owners, new SnapshotBuilder(Shape.CLUSTER));
-            replay.run(from, statements, silences);
+            replay.run(from, entries, silences, promotions);
         }
-        return new Recording(name, from, to, Hindsight.ofLogs(replay.snapshots()), replay.events(), List.of());
+        return new Recording(name, from, to, replay.snapshots(), replay.events(), List.of());
     }
 
     /** The slot owners at the start of the logs. The time of the CLUSTER NODES reply is unknown, so promotions are traced back to the former masters. */
@@ -185,6 +173,8 @@ public final class LogReading {
                 NodeId id = directory.of(server);
                 Member member = members.computeIfAbsent(id, none -> new Member(id, directory.address(id)));
                 member.version = server.version;
+                member.firstLineMicros = from(server);
+                member.lastLineMicros = to(server);
                 member.isUnmatched = !described.nodes().isEmpty() && identities.of(server).id == null;
                 if (server.runs.getFirst().firstRole == 'S') {
                     member.isReplica = true;

@@ -2,12 +2,12 @@ package org.clusterarium.model.serverlog;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.serverlog.Silence.Statement;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
 
@@ -15,6 +15,20 @@ import org.clusterarium.model.trace.TraceEvent;
 final class LogReplay {
     /** The first nodes of a cluster start within this time. They are all drawn from the beginning. */
     private static final long SAME_START_MICROS = 10_000_000;
+
+    private static final List<RemarkKind> BEFORE_PROMOTION = List.of(
+            RemarkKind.SUSPECTS,
+            RemarkKind.AGREED,
+            RemarkKind.TOLD,
+            RemarkKind.DELAYED,
+            RemarkKind.ELECTION,
+            RemarkKind.VOTED);
+
+    /** An election takes less than the millisecond that logs show, so its steps of one millisecond get their natural order. */
+    private static final Comparator<Entry> BY_TIME = Comparator.comparingLong(Entry::micros)
+            .thenComparingInt(entry -> BEFORE_PROMOTION.contains(entry.kind())
+                    ? BEFORE_PROMOTION.indexOf(entry.kind())
+                    : BEFORE_PROMOTION.size());
 
     private final Directory directory;
     private final Map<NodeId, Member> members;
@@ -33,18 +47,24 @@ final class LogReplay {
         this.snapshotBuilder = snapshotBuilder;
     }
 
-    void run(long fromMicros, List<Statement> statements, List<Silence> silences) {
+    void run(long fromMicros, Entries entries, List<Silence> silences, List<Promotion> promotions) {
+        List<Entry> statements = entries.all().stream().sorted(BY_TIME).toList();
+        Map<Entry, Promotion> byFirstLine = new IdentityHashMap<>();
+        promotions.stream()
+                .filter(Promotion::hasKnownTime)
+                .forEach(one -> byFirstLine.put(one.evidence.getFirst(), one));
         statements.stream()
-                .filter(one -> one.remark().isCreation()
-                        && one.remark().subject().equals(one.by().toString()))
+                .filter(one ->
+                        one.remark().isCreation() && one.remark().subject().equals(by(one).toString()))
                 .filter(one -> one.micros() > fromMicros + SAME_START_MICROS)
-                .forEach(one -> member(one.by()).isCreatedLater = true);
+                .forEach(one -> member(by(one)).isCreatedLater = true);
         snapshotBuilder.note(fromMicros, members.values());
         int next = 0;
-        for (Statement one : statements) {
+        for (Entry one : statements) {
             while (next < silences.size() && silences.get(next).micros() <= one.micros()) {
                 apply(silences.get(next++));
             }
+            Optional.ofNullable(byFirstLine.get(one)).ifPresent(this::promote);
             apply(one);
             snapshotBuilder.note(one.micros(), members.values());
         }
@@ -58,33 +78,57 @@ final class LogReplay {
     }
 
     List<DeploymentSnapshot> snapshots() {
-        return snapshotBuilder.all();
+        return snapshotBuilder.judged();
     }
 
     private Member member(NodeId id) {
         return members.computeIfAbsent(id, unseen -> new Member(id, directory.address(id)));
     }
 
-    private void apply(Silence silence) {
-        Member member = member(silence.node());
-        member.isSilent = !silence.isOver();
-        events.add(new TraceEvent.Answering(silence.micros(), silence.node(), silence.isOver()));
-        snapshotBuilder.note(silence.micros(), members.values());
-        if (silence.isOver()) {
-            member.master.ifPresent(
-                    master -> events.add(new TraceEvent.BecameReplica(silence.micros(), member.id, master)));
-        }
+    private Member member(Identity server) {
+        Member member = member(directory.of(server));
+        member.isUnmatched |= !directory.isDrawn(server);
+        return member;
     }
 
-    private void apply(Statement one) {
+    private NodeId by(Entry line) {
+        return directory.of(line.by());
+    }
+
+    private void apply(Silence silence) {
+        long now = silence.micros();
+        Member member = member(silence.server());
+        boolean wasSilent = member.isSilent();
+        member.silence = Optional.of(silence).filter(one -> one.kind() != Silence.Kind.OVER);
+        if (member.silence.isEmpty() && snapshotBuilder.isOfCluster() && !directory.hasLog(member.id)) {
+            // a replaced cluster node follows its successor when it returns
+            member.successor.ifPresent(member::follow);
+        }
+        if (member.isSilent() != wasSilent && directory.isDrawn(silence.server())) {
+            events.add(new TraceEvent.Answering(now, member.id, wasSilent));
+            member.master
+                    .filter(_ -> wasSilent)
+                    .ifPresent(master -> events.add(new TraceEvent.BecameReplica(now, member.id, master)));
+        }
+        if (!silence.isDated()) {
+            snapshotBuilder.noteUndated(now);
+        }
+        snapshotBuilder.note(now, members.values());
+    }
+
+    private void apply(Entry one) {
         Remark remark = one.remark();
-        NodeId by = one.by();
+        NodeId by = by(one);
         long now = one.micros();
         switch (remark.kind()) {
             case CLUSTER_STATE -> {
                 boolean isOk = remark.subject().equals("ok");
                 member(by).isRefusing = !isOk;
                 member(by).hasLeft &= !isOk;
+                if (isOk) {
+                    // a log that has ended cannot tell the recovery of its node
+                    members.values().forEach(other -> other.isRefusing &= now <= other.lastLineMicros);
+                }
                 if (remark.role() == 'M' && member(by).isReplica && !isOk) {
                     // CLUSTER RESET makes a replica a master without slots, and logs nothing else about it
                     member(by).promote(Optional.empty());
@@ -97,7 +141,7 @@ final class LogReplay {
                 events.add(new TraceEvent.Suspected(now, subject, by, true));
             }
             case AGREED, TOLD, CLEARED -> setFailed(one, remark.kind() != RemarkKind.CLEARED);
-            case DELAYED, ELECTION, VOTED, WON, TAKEOVER, TOLD_TO_LEAD -> elect(one);
+            case DELAYED, ELECTION, VOTED -> elect(one);
             case FOLLOWS -> follow(one, Optional.of(new NodeId(remark.subject())));
             case REPLICATES -> applyReplicaGossip(one);
             case TOLD_TO_FOLLOW, CONNECTS -> follow(one, directory.at(remark.subject()));
@@ -113,24 +157,24 @@ final class LogReplay {
     }
 
     /** Outside a cluster, a server starts in the role of its file, even if it was replaced. A cluster node logs as a master at first in any case. */
-    private void applyStart(Statement one) {
+    private void applyStart(Entry one) {
         if (one.remark().role() == 'M' && !snapshotBuilder.isOfCluster()) {
-            member(one.by()).promote(Optional.empty());
+            member(by(one)).promote(Optional.empty());
         }
     }
 
-    private void setFailed(Statement one, boolean hasFailed) {
+    private void setFailed(Entry one, boolean hasFailed) {
         NodeId subject = new NodeId(one.remark().subject());
         Member member = member(subject);
         member.hasFailed = hasFailed;
         member.isSuspected = false;
         // logs do not say how many masters agreed
-        events.add(new TraceEvent.Failed(one.micros(), subject, one.by(), hasFailed, 0, 0));
+        events.add(new TraceEvent.Failed(one.micros(), subject, by(one), hasFailed, 0, 0));
     }
 
-    private void elect(Statement one) {
+    private void elect(Entry one) {
         Remark remark = one.remark();
-        NodeId by = one.by();
+        NodeId by = by(one);
         long now = one.micros();
         switch (remark.kind()) {
             case DELAYED ->
@@ -140,50 +184,54 @@ final class LogReplay {
                 elections.put(by, remark.number());
                 events.add(new TraceEvent.ElectionStarted(now, by, remark.number()));
             }
-            case VOTED ->
-                events.add(new TraceEvent.VoteGranted(now, by, new NodeId(remark.subject()), remark.number()));
-            default -> promote(member(by), now);
+            default -> events.add(new TraceEvent.VoteGranted(now, by, new NodeId(remark.subject()), remark.number()));
         }
     }
 
-    private void promote(Member successor, long now) {
-        Optional<Member> former = successor.master.map(this::member).or(() -> onlyFailedMaster());
+    private void promote(Promotion promotion) {
+        long now = promotion.micros();
+        Member successor = member(promotion.successor);
+        Optional<Member> former = Optional.ofNullable(promotion.former)
+                .map(this::member)
+                .or(() -> successor.master.map(this::member))
+                .filter(master -> master != successor);
         successor.epoch = elections.getOrDefault(successor.id, successor.epoch);
-        if (successor.isReplica) {
-            former.ifPresent(
-                    master -> events.add(new TraceEvent.Promoted(now, successor.id, master.id, successor.epoch)));
-            successor.promote(former);
+        former.filter(_ -> promotion.former == null || directory.isDrawn(promotion.former))
+                .ifPresent(
+                        master -> events.add(new TraceEvent.Promoted(now, successor.id, master.id, successor.epoch)));
+        successor.promote(former);
+        if (promotion.isToldBySentinel()) {
+            snapshotBuilder.noteUndated(now);
         }
     }
 
-    /** Returns the failed master if there is exactly one. Only replicas of a failed master are elected. */
-    private Optional<Member> onlyFailedMaster() {
-        List<Member> failed = members.values().stream()
-                .filter(member -> member.hasFailed && !member.isReplica)
-                .toList();
-        return failed.size() == 1 ? Optional.of(failed.getFirst()) : Optional.empty();
+    private void follow(Entry one, Optional<NodeId> master) {
+        Member member = member(by(one));
+        // its master may be known by an address only, and is then not drawn
+        member.isReplica |= member.slots.isEmpty() && master.isEmpty();
+        master.ifPresent(id -> follow(member, id, one.micros()));
     }
 
-    private void follow(Statement one, Optional<NodeId> master) {
-        Member member = member(one.by());
-        if (master.isPresent() && member.follow(master.get())) {
-            events.add(new TraceEvent.BecameReplica(one.micros(), member.id, master.get()));
+    private void follow(Member member, NodeId master, long micros) {
+        if (!member.slots.isEmpty()) {
+            // the promotion is in no log, so only this line shows who has the slots
+            member(master).promote(Optional.of(member));
+        }
+        if (member.follow(master)) {
+            events.add(new TraceEvent.BecameReplica(micros, member.id, master));
         }
     }
 
     /** Takes a replica's new master from another node's log. Used only if the replica's own log, which would show it earlier, is missing. */
-    private void applyReplicaGossip(Statement one) {
+    private void applyReplicaGossip(Entry one) {
         Member replica = member(new NodeId(one.remark().subject()));
         if (!directory.hasLog(replica.id)) {
-            NodeId master = new NodeId(one.remark().other());
-            if (replica.follow(master)) {
-                events.add(new TraceEvent.BecameReplica(one.micros(), replica.id, master));
-            }
+            follow(replica, new NodeId(one.remark().other()), one.micros());
         }
     }
 
-    private void synchronise(Statement one) {
-        Member member = member(one.by());
+    private void synchronise(Entry one) {
+        Member member = member(by(one));
         member.isLinkDown = false;
         member.master.ifPresent(master -> events.add(new TraceEvent.Synchronised(
                 one.micros(),

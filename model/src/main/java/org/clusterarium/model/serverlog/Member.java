@@ -22,7 +22,9 @@ final class Member {
     boolean isReplica;
     boolean isSuspected;
     boolean hasFailed;
-    boolean isSilent;
+
+    /** Since when the logs miss it; empty while it answers. */
+    Optional<Silence> silence = Optional.empty();
     /** Whether its log says that it has lost its master or has begun a sync, and has not synchronized since. */
     boolean isLinkDown;
 
@@ -39,6 +41,12 @@ final class Member {
 
     /** The node that replaced it as master, if any. */
     Optional<NodeId> successor = Optional.empty();
+
+    /** When its log begins. */
+    long firstLineMicros = Long.MAX_VALUE;
+
+    /** When its log ends. */
+    long lastLineMicros = Long.MAX_VALUE;
 
     long epoch;
     SlotSet slots = SlotSet.EMPTY;
@@ -67,7 +75,7 @@ final class Member {
         master = Optional.empty();
         successor = Optional.empty();
         former.ifPresent(other -> {
-            slots = other.slots;
+            slots = slots.plus(other.slots);
             other.slots = SlotSet.EMPTY;
             other.successor = Optional.of(id);
         });
@@ -80,7 +88,18 @@ final class Member {
 
     /** The slots that it serves; none while it is down, suspected or refusing commands. */
     SlotSet covered() {
-        return isSilent || isSuspected || hasFailed || isRefusing ? SlotSet.EMPTY : slots;
+        return isSilent() || isSuspected || hasFailed || isRefusing ? SlotSet.EMPTY : slots;
+    }
+
+    /** Whether it is drawn as silent. One that others only report as failed may still run. */
+    boolean isSilent() {
+        return silence.filter(since -> since.kind() == Silence.Kind.GONE).isPresent();
+    }
+
+    /** What the ledger is told of its silence. Without slots, clients are sent to a master until a replica replaces it. */
+    Optional<LogTestimony.Missed> missed(boolean hasSlots) {
+        return silence.map(since -> new LogTestimony.Missed(
+                since, hasSlots || since.role() == Silence.Role.OTHER || successor.isPresent() ? slots : SlotSet.ALL));
     }
 
     void beginSync(long micros) {
@@ -105,7 +124,7 @@ final class Member {
         } else if (isSuspected) {
             flags.add(NodeFlag.PFAIL);
         }
-        ClusterNode node = new ClusterNode(id, address, "", flags, master, 0, 0, epoch, !isSilent, slots, List.of());
+        ClusterNode node = new ClusterNode(id, address, "", flags, master, 0, 0, epoch, !isSilent(), slots, List.of());
         return hasSlots || successor.isEmpty() ? node : node.asReplicaOf(successor.get());
     }
 
@@ -114,16 +133,16 @@ final class Member {
         NodeStatus status = new NodeStatus(
                 id,
                 ProcessState.UNKNOWN,
-                !isSilent,
+                !isSilent(),
                 0,
                 0,
                 0,
                 Double.NaN,
                 0,
                 OptionalLong.empty(),
-                !isSilent && !isLinkDown && !isMasterDown,
+                !isSilent() && !isLinkDown && !isMasterDown,
                 version,
                 false);
-        return isRefusing && !isReplica && !isSilent ? status.with(WriteObstacle.CLUSTER_DOWN) : status;
+        return isRefusing && !isReplica && !isSilent() ? status.with(WriteObstacle.CLUSTER_DOWN) : status;
     }
 }

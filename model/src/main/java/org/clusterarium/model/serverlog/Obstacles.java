@@ -40,9 +40,7 @@ final class Obstacles {
     }
 
     private void addSentinelObstacles(Draft draft, Absence absence, Entry report, long untilMicros) {
-        boolean hasAgreed =
-                absence.evidence.stream().anyMatch(entry -> entry.remark().isEvent("+odown"));
-        if (!hasAgreed && untilMicros - report.micros() > AGREEMENT_MICROS) {
+        if (!absence.isAgreedBySentinels() && untilMicros - report.micros() > AGREEMENT_MICROS) {
             draft.because(Claim.of(Kind.NO_QUORUM, report.by()), report);
         }
     }

@@ -11,6 +11,9 @@ final class Promotion {
     /** Sentinels learn of a promotion at different times. */
     private static final long SAME_MICROS = 60 * Entries.SECOND;
 
+    /** A promotion this soon after the return of the master still belongs to its absence, because an election that has begun goes on. */
+    private static final long AFTER_RETURN_MICROS = 5 * Entries.SECOND;
+
     private static final Pattern SWITCH = Pattern.compile("(\\S+) (\\S+) (\\d{1,5}) \\S+ \\d+");
     private static final Pattern OF_MASTER = Pattern.compile(".* @ (\\S+) (\\S+) (\\d{1,5})");
 
@@ -42,8 +45,18 @@ final class Promotion {
         return evidence.getFirst().is(RemarkKind.EVENT);
     }
 
+    boolean isBySentinel() {
+        return !masterName.isEmpty()
+                || evidence.stream().anyMatch(entry -> entry.remark().isSentBySentinel());
+    }
+
+    /** Whether it came early enough to be a result of this absence of the former master. */
+    boolean belongsTo(Absence absence) {
+        return micros() - (absence.report == null ? 0 : AFTER_RETURN_MICROS) <= absence.endMicros();
+    }
+
     /** All promotions that the logs prove, in order of time. */
-    static List<Promotion> find(Entries entries) {
+    static List<Promotion> find(Entries entries, List<Absence> absences) {
         List<Promotion> found = new ArrayList<>();
         Identities identities = entries.identities;
         for (Entry entry : entries.all()) {
@@ -57,7 +70,33 @@ final class Promotion {
                 default -> {}
             }
         }
+        for (Promotion promotion : found) {
+            if (promotion.former == null && promotion.isUnaskedElection(entries)) {
+                promotion.former = onlyFailedMaster(entries, absences, found, promotion.micros());
+            }
+        }
         return found;
+    }
+
+    private boolean isUnaskedElection(Entries entries) {
+        return evidence.getFirst().is(RemarkKind.WON)
+                && entries.of(successor, micros() - Failovers.REQUEST_MICROS, micros())
+                        .noneMatch(entry -> entry.is(RemarkKind.FAILOVER_REQUESTED, RemarkKind.FAILOVER_FORCED));
+    }
+
+    /** Only replicas of a failed master are elected. Null unless exactly one node can be that master. */
+    private static @Nullable Identity onlyFailedMaster(
+            Entries entries, List<Absence> absences, List<Promotion> promotions, long micros) {
+        List<Identity> failed = absences.stream()
+                .filter(one -> one.report != null && one.report.micros() <= micros && micros <= one.endMicros())
+                .filter(one -> one.isOfMaster || !entries.hasLineBefore(one.server, one.startMicros()))
+                .filter(one -> promotions.stream()
+                        .noneMatch(other -> other.former == one.server
+                                && other.micros() >= one.startMicros()
+                                && other.micros() <= one.endMicros()))
+                .map(one -> one.server)
+                .toList();
+        return failed.size() == 1 ? failed.getFirst() : null;
     }
 
     /**

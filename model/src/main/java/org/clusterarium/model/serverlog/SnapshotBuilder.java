@@ -2,10 +2,13 @@ package org.clusterarium.model.serverlog;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
@@ -24,9 +27,12 @@ import org.clusterarium.model.topology.SlotSet;
 final class SnapshotBuilder {
 
     private final Shape shape;
-    private final List<DeploymentSnapshot> all = new ArrayList<>();
+    private final List<State> all = new ArrayList<>();
+    private final Set<Long> undatedMicros = new HashSet<>();
     private List<ClusterNode> latest = List.of();
     private SlotSet covered = SlotSet.EMPTY;
+
+    private record State(DeploymentSnapshot snapshot, Map<NodeId, LogTestimony.Missed> missed, Set<NodeId> logging) {}
 
     SnapshotBuilder(Shape shape) {
         this.shape = shape;
@@ -36,8 +42,21 @@ final class SnapshotBuilder {
         return shape.has(Capability.BUS);
     }
 
-    List<DeploymentSnapshot> all() {
-        return all;
+    /** All snapshots, each with the stretches that the ledger finds. */
+    List<DeploymentSnapshot> judged() {
+        LogTestimony testimony = new LogTestimony();
+        return all.stream()
+                .map(state -> testimony.judge(
+                        state.snapshot(),
+                        state.missed(),
+                        state.logging(),
+                        !undatedMicros.contains(state.snapshot().timeMicros())))
+                .toList();
+    }
+
+    /** Notes that a change of this moment has happened earlier, and was only logged now. */
+    void noteUndated(long micros) {
+        undatedMicros.add(micros);
     }
 
     void note(long micros, Collection<Member> known) {
@@ -47,11 +66,14 @@ final class SnapshotBuilder {
                 members.stream().map(member -> member.node(hasSlots)).toList();
         SlotSet answering = SlotSet.union(members.stream().map(Member::covered));
         Map<NodeId, NodeStatus> statuses = statuses(members);
+        Map<NodeId, LogTestimony.Missed> missed = new TreeMap<>();
+        known.forEach(member -> member.missed(hasSlots).ifPresent(one -> missed.put(member.id, one)));
         // logs of Sentinels alone have no members, but still make one snapshot
         if (!all.isEmpty()
                 && nodes.equals(latest)
                 && answering.equals(covered)
-                && statuses.equals(all.getLast().nodes())) {
+                && statuses.equals(all.getLast().snapshot().nodes())
+                && missed.equals(all.getLast().missed())) {
             return;
         }
         latest = nodes;
@@ -73,15 +95,19 @@ final class SnapshotBuilder {
         ClusterHealth health = new ClusterHealth(isOk, covered, epoch);
         DeploymentSnapshot snapshot =
                 new DeploymentSnapshot(micros, topology, hostStatuses, statuses, health, ProbeReport.NONE);
-        if (!all.isEmpty() && all.getLast().timeMicros() == micros) {
+        if (!all.isEmpty() && all.getLast().snapshot().timeMicros() == micros) {
             all.removeLast();
         }
-        all.add(snapshot);
+        Set<NodeId> logging = members.stream()
+                .filter(member -> member.firstLineMicros <= micros)
+                .map(member -> member.id)
+                .collect(Collectors.toUnmodifiableSet());
+        all.add(new State(snapshot, Map.copyOf(missed), logging));
     }
 
     private static Map<NodeId, NodeStatus> statuses(List<Member> members) {
         List<NodeId> silent = members.stream()
-                .filter(member -> member.isSilent)
+                .filter(Member::isSilent)
                 .map(member -> member.id)
                 .toList();
         Map<NodeId, NodeStatus> statuses = new LinkedHashMap<>();

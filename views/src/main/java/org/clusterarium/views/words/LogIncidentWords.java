@@ -19,6 +19,7 @@ public final class LogIncidentWords {
     private static final Set<Claim.Kind> WITH_OTHER = EnumSet.of(
             Claim.Kind.MASTER_LOST,
             Claim.Kind.FAILOVER,
+            Claim.Kind.CLUSTER_WAS_DOWN,
             Claim.Kind.MASTER_WAS_DOWN,
             Claim.Kind.SERVER_LOST,
             Claim.Kind.SERVER_WAS_DOWN,
