@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
@@ -58,8 +59,12 @@ final class ClockComparison {
         Map<String, Map<LoggedServer, List<Long>>> sent = new HashMap<>();
         Map<String, Map<LoggedServer, List<Long>>> received = new HashMap<>();
         for (LoggedServer server : servers) {
-            for (Remark remark : server.remarks()) {
-                Mark mark = mark(remark, ids.apply(server).value());
+            List<Remark> remarks = server.remarks();
+            Map<String, Long> failures = remarks.stream()
+                    .filter(remark -> remark.kind() == RemarkKind.AGREED || remark.kind() == RemarkKind.TOLD)
+                    .collect(Collectors.groupingBy(Remark::subject, Collectors.counting()));
+            for (Remark remark : remarks) {
+                Mark mark = mark(remark, ids.apply(server).value(), failures);
                 if (!mark.what().isEmpty()) {
                     (mark.isSender() ? sent : received)
                             .computeIfAbsent(mark.what(), none -> new LinkedHashMap<>())
@@ -76,10 +81,14 @@ final class ClockComparison {
         return comparison.offsetsOfAll();
     }
 
-    private static Mark mark(Remark remark, String by) {
+    /** @param failures how often the log marks each node as failed. If two logs differ in that, their lines can be about different failures */
+    private static Mark mark(Remark remark, String by, Map<String, Long> failures) {
         return switch (remark.kind()) {
-            case AGREED -> new Mark("fail " + by + " " + remark.subject(), true);
-            case TOLD -> new Mark("fail " + remark.other() + " " + remark.subject(), false);
+            case AGREED -> new Mark("fail " + by + " " + remark.subject() + " " + failures.get(remark.subject()), true);
+            case TOLD ->
+                new Mark(
+                        "fail " + remark.other() + " " + remark.subject() + " " + failures.get(remark.subject()),
+                        false);
             case ELECTION -> new Mark("vote " + by + " " + remark.number(), true);
             case VOTED -> new Mark("vote " + remark.subject() + " " + remark.number(), false);
             case TOLD_TO_LEAD, TOLD_TO_FOLLOW -> {

@@ -485,6 +485,15 @@ class LogIncidentsTest {
     }
 
     @Test
+    void theMessagesOfTwoFailuresOfOneNodeAreNoWrongClock() {
+        String marked = " M * Marking node " + C + " as failing (quorum reached).";
+        LogReport report = read(List.of(
+                START + 9 + marked, "3 M * FAIL message received from " + A + " about " + C + "\n" + 9 + marked));
+
+        assertThat(report.gaps()).noneMatch(LogGap.ClockAhead.class::isInstance);
+    }
+
+    @Test
     void aMessageThatAHangingNodeReadsLateIsNoWrongClock() {
         LogReport report = read(List.of(
                 START + "1 M * Marking node " + C + " as failing (quorum reached).",
