@@ -73,7 +73,13 @@ class SentinelLogsTest {
 
             assertThat(differences).as("what the logs tell otherwise").isEmpty();
             assertThat(String.join("\n", story(read)))
-                    .containsSubsequence("(SDOWN)", "(ODOWN", "leads the failover", "as the master of", "is back");
+                    .containsSubsequence(
+                            "(SDOWN)",
+                            "(ODOWN",
+                            "leads the failover",
+                            "as the master of",
+                            "Answers again",
+                            "is now a replica of");
             stop();
         }
     }
