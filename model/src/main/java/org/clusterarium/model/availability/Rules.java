@@ -107,7 +107,11 @@ final class Rules {
                 .flatMap(member -> member.role(claims.now()).stream())
                 .filter(role -> asked.stream().anyMatch(master -> role.master().equals(Optional.of(master.node()))))
                 .map(Role::at);
-        return Stream.concat(proofs.stream().map(Proof::at), replicas)
+        // and Sentinels can have named a rival since theirs
+        Stream<Span> sentinels = claims.masters().stream().allMatch(claims::isRouted)
+                ? Stream.empty()
+                : claims.bySentinels().stream().map(Claims.Named::at);
+        return Stream.concat(proofs.stream().map(Proof::at), Stream.concat(replicas, sentinels))
                 .reduce(Span::with)
                 .map(decisive(proofs)::with);
     }

@@ -183,6 +183,20 @@ class LedgerTest {
     }
 
     @Test
+    void aRivalCanServeFromTheLastAnswerOfTheSentinels() {
+        healthy();
+        master(B);
+        names(A);
+        long switchMicros = now;
+        master(A, Cause.MEMORY);
+        master(B);
+        assertThat(service()).isEqualTo(new Service.Refused(Cause.MEMORY, Optional.of(A)));
+        names(B);
+        assertThat(service()).isEqualTo(Service.SERVED);
+        assertThat(stretch().began().earliestMicros()).isLessThanOrEqualTo(switchMicros);
+    }
+
+    @Test
     void aMasterThatIsPausedOrMayBeIsNoRival() {
         healthy();
         master(B);
