@@ -33,7 +33,6 @@ final class Dossier {
     private boolean mayStillRefuse;
     private long closedMicros;
 
-    /** When its present process first answered. A cluster node dates all pongs to its start, so only later ones are signs of life. */
     private long runsSinceMicros = Long.MIN_VALUE;
 
     Dossier(NodeId node) {
@@ -122,7 +121,6 @@ final class Dossier {
     private Sight dated(Sight sight, Optional<Sight> before, Span at) {
         OptionalLong alive = Stream.concat(Stream.of(sight), before.stream())
                 .flatMapToLong(one -> one.aliveMicros().stream())
-                .filter(micros -> micros >= runsSinceMicros)
                 .max();
         OptionalLong missed =
                 sight.contact() != Contact.LOST || sight.missedMicros().isPresent()
@@ -158,6 +156,11 @@ final class Dossier {
     /** Contains the moment at which it became a master or a replica, whichever it last was. */
     Optional<Span> roleBegan() {
         return roleBegan;
+    }
+
+    /** When its present process first answered. */
+    long runsSinceMicros() {
+        return runsSinceMicros;
     }
 
     /** Notes that clients do not reach it. That holds until it answers, also when a successor serves them. */
