@@ -59,11 +59,15 @@ public final class Ledger {
                 .toList();
     }
 
-    /** Whether a server has answered a question that was sent after its last silence. */
-    public boolean hears(NodeId server) {
+    /** Whether a server has given an answer that still counts. */
+    public boolean hears(NodeId server, long nowMicros) {
         return Optional.ofNullable(dossiers.get(server))
-                .filter(one -> one.lastRole().isPresent() && one.silence().isEmpty())
+                .flatMap(one -> one.role(moment(nowMicros)))
                 .isPresent();
+    }
+
+    private Moment moment(long nowMicros) {
+        return new Moment(nowMicros, Tolerances.answerMicros(dossiers.size()));
     }
 
     /** Forgets the servers and Sentinels that are no members any more. */
@@ -78,7 +82,7 @@ public final class Ledger {
 
     /** Judges the evidence so far. Evidence that is too old by now proves nothing about the present. */
     public List<Stretch> advanceTo(long nowMicros) {
-        Moment now = new Moment(nowMicros, Tolerances.answerMicros(dossiers.size()));
+        Moment now = moment(nowMicros);
         Map<Entry, SlotSet> next = new LinkedHashMap<>();
         claims(now)
                 .forEach((shard, parts) -> parts.forEach(claims -> {
@@ -168,17 +172,25 @@ public final class Ledger {
             // one of the two has served all along, so the proofs of that do not date the contest
             return before.provenBy(proof, proof.began().orElseThrow());
         }
-        long earliest = (isSame ? before.began() : before.proven()).earliestMicros();
-        if (proof.service() instanceof Service.Refused refused
-                && refused.cause().isProbed()) {
-            earliest = Math.max(0, earliest - Tolerances.PROBE_MICROS);
-        }
+        long sureMicros = (isSame ? before.began() : before.proven()).earliestMicros();
+        long earliest = proof.service() instanceof Service.Refused refused
+                        && refused.cause().isProbed()
+                ? lastProbeMicros(before, sureMicros)
+                : sureMicros;
         Span possible = Span.at(earliest).with(proof.at());
         // the master that serves now need not be the only one that has served since
         Optional<Span> dated = proof.began()
                 .filter(_ -> !proof.service().equals(Service.SERVED) || !isSame && before.isPresent())
                 // a master can have been lost while another one still served
-                .filter(span -> !span.isBefore(possible));
+                .filter(span -> span.latestMicros() >= earliest);
         return before.provenBy(proof, dated.map(possible::narrowedBy).orElse(possible));
+    }
+
+    /** A probe has found no refusal at this moment or later. One that the service so far is too young for may never have been sent. */
+    private static long lastProbeMicros(Entry before, long answerMicros) {
+        long micros = Math.max(0, answerMicros - Tolerances.PROBE_MICROS);
+        return micros < before.began().latestMicros()
+                ? Math.min(micros, before.began().earliestMicros())
+                : micros;
     }
 }

@@ -11,6 +11,9 @@ public final class Tolerances {
     /** Sentinels of a deployment that no view shows are asked every ten seconds. They publish each change in between. */
     static final long SENTINEL_MICROS = 10_000_000 + ANSWER_MICROS;
 
+    /** Replicas and Sentinels try to reach a lost master once in this time. */
+    static final long RECONNECT_MICROS = 1_000_000;
+
     /** A refusal that a probe has found is probed again within this time. */
     static final long REPROBE_MICROS = ANSWER_MICROS;
 

@@ -26,8 +26,8 @@ final class HostSymptoms {
     private final Consumer<Symptom> report;
     private final Map<String, Symptom> symptoms = new HashMap<>();
 
-    /** When each server last failed to answer this program. */
-    private final Map<NodeId, Long> silentMicros = new HashMap<>();
+    /** Since when each server has answered this program without a break. */
+    private final Map<NodeId, Long> answeringMicros = new HashMap<>();
 
     /** @param report is given each symptom that begins */
     HostSymptoms(Consumer<Symptom> report) {
@@ -40,10 +40,10 @@ final class HostSymptoms {
      */
     void note(PollResult now, Map<NodeId, Symptom> lost, Set<NodeId> failed, long changeMicros) {
         DeploymentSnapshot poll = now.snapshot();
-        silentMicros.keySet().retainAll(poll.nodes().keySet());
+        answeringMicros.keySet().removeIf(node -> !poll.answers(node));
         poll.nodes().keySet().stream()
-                .filter(node -> !poll.answers(node))
-                .forEach(node -> silentMicros.put(node, poll.timeMicros()));
+                .filter(poll::answers)
+                .forEach(node -> answeringMicros.putIfAbsent(node, poll.timeMicros()));
         List<HostStatus> hit = poll.hosts().size() < 2
                 ? List.of()
                 : poll.hosts().stream()
@@ -70,6 +70,10 @@ final class HostSymptoms {
                 });
             }
         }
+    }
+
+    void noteSilenceOfAll() {
+        answeringMicros.clear();
     }
 
     /** One silent process says nothing about its host. */
@@ -136,9 +140,7 @@ final class HostSymptoms {
 
     /** A witness takes a moment to notice that a server is back, and that is no cut. */
     private boolean hasLongAnswered(NodeId server, long witnessMicros) {
-        return Optional.ofNullable(silentMicros.get(server))
-                .filter(micros -> witnessMicros - micros <= TOGETHER_MICROS)
-                .isEmpty();
+        return witnessMicros - answeringMicros.getOrDefault(server, witnessMicros) > TOGETHER_MICROS;
     }
 
     /** Whether all cluster nodes that answer are still in touch with a server. They are if it only pauses its clients. */

@@ -79,6 +79,7 @@ final class NodeSymptoms {
 
     /** Remembers the keys of the masters, because no server answers any more. */
     void noteSilenceOfAll(PollResult lastAnswered) {
+        hosts.noteSilenceOfAll();
         lastAnswered.topology().masters().stream()
                 .filter(lastAnswered.topology()::isServing)
                 .forEach(master -> keyCounts.remember(master.id(), lastAnswered));

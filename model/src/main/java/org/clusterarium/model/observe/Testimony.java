@@ -71,8 +71,9 @@ public final class Testimony {
                 changed.add(status.id());
             }
         }
-        Set<NodeId> heard =
-                poll.nodes().keySet().stream().filter(ledger::hears).collect(Collectors.toCollection(TreeSet::new));
+        Set<NodeId> heard = poll.nodes().keySet().stream()
+                .filter(id -> ledger.hears(id, poll.timeMicros()))
+                .collect(Collectors.toCollection(TreeSet::new));
         // a report names only the masters that are not heard, so it is made again when they change
         changed.addAll(heard.equals(lastHeard) ? Set.of() : heard);
         for (NodeId witness : changed) {

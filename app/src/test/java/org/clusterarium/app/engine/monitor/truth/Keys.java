@@ -121,17 +121,28 @@ record Keys(World world, int slot, Set<NodeAddress> servers, List<Period> period
                         });
     }
 
-    /** Whether a master of this service counts as lost because neither the observer nor a witness reached it. */
+    /** Whether a refusal rests on a master that counts as lost, because neither the observer nor a witness reached it. */
     boolean isAssumed(Service service, long fromMicros, long toMicros) {
         return service instanceof Service.Refused(Cause cause, Optional<NodeId> master)
-                && cause == Cause.LOST
-                && isAssumedLost(master.orElseThrow(), fromMicros, toMicros);
+                && (cause == Cause.LOST
+                        ? isAssumedLost(master.orElseThrow(), fromMicros, toMicros)
+                        : was(
+                                period -> period.refusals().contains(ERRORS.getOrDefault(cause, cause.name()))
+                                        && period.writable().stream()
+                                                .allMatch(rival -> isAssumedLost(rival, fromMicros, toMicros))
+                                        && !period.writable().isEmpty(),
+                                fromMicros,
+                                toMicros));
     }
 
     boolean isAssumedLost(NodeId master, long fromMicros, long toMicros) {
+        return isAssumedLost(addressOf(master), fromMicros, toMicros);
+    }
+
+    private boolean isAssumedLost(NodeAddress master, long fromMicros, long toMicros) {
         // servers that follow each other in a circle get no link
         return world.isObserverDisturbed(fromMicros, toMicros)
-                && (world.truth().wasLostToAPeer(addressOf(master), fromMicros, toMicros)
+                && (world.truth().wasLostToAPeer(master, fromMicros, toMicros)
                         || !servers.isEmpty()
                                 && was(period -> period.refusals().contains("NOOWNER"), fromMicros, toMicros));
     }

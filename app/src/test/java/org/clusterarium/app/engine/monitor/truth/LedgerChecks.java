@@ -66,19 +66,33 @@ final class LedgerChecks {
     private void checkTruth(Stretch stretch, long nowMicros) {
         Service service = stretch.service();
         long fromMicros = nowMicros - (isProbed(service) ? 2 * ANSWER_MICROS : ANSWER_MICROS);
-        boolean awaitsProbe = !(service instanceof Service.Refused)
-                && keys.was(LedgerChecks::needsProbe, fromMicros, nowMicros)
-                && (play.world().isObserverDisturbed(nowMicros - RECOVERY_MICROS, nowMicros)
-                        || keys.was(period -> !needsProbe(period), nowMicros - Tolerances.PROBE_MICROS, nowMicros));
         if (!keys.was(period -> keys.hasService(service, period), fromMicros, nowMicros)
                 && !keys.isAssumed(service, fromMicros, nowMicros)
-                && !(awaitsProbe && service.equals(Service.SERVED))) {
+                && !awaitsProbe(service, fromMicros, nowMicros)) {
             report("false " + name(service), nowMicros, stretch);
         }
     }
 
+    /** Whether a refusal that only a probe shows is too new for one, or the observer could not send it. A rival has claimed the keys all the same. */
+    private boolean awaitsProbe(Service service, long fromMicros, long nowMicros) {
+        boolean isContest = service instanceof Service.Contested;
+        return !(service instanceof Service.Refused)
+                && keys.was(period -> isContest ? hasProbedRefusal(period) : needsProbe(period), fromMicros, nowMicros)
+                && (play.world().isObserverDisturbed(nowMicros - RECOVERY_MICROS, nowMicros)
+                        || keys.was(
+                                period -> isContest
+                                        ? period.fromMicros() >= nowMicros - Tolerances.PROBE_MICROS
+                                        : !needsProbe(period),
+                                nowMicros - Tolerances.PROBE_MICROS,
+                                nowMicros));
+    }
+
     private static boolean needsProbe(Period period) {
-        return !Keys.isServed(period) && period.refusals().stream().anyMatch(PROBED::contains);
+        return !Keys.isServed(period) && hasProbedRefusal(period);
+    }
+
+    private static boolean hasProbedRefusal(Period period) {
+        return period.refusals().stream().anyMatch(PROBED::contains);
     }
 
     private static boolean isProbed(Service service) {
