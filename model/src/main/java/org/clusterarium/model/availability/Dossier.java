@@ -54,7 +54,7 @@ final class Dossier {
                             last.map(one -> one.claim().at()).orElse(Span.at(0)).with(role.at()));
                 }
                 mayStillRefuse = role.awaitsProbe()
-                        && last.filter(one -> refusedBeforeSilence(one, role)).isPresent();
+                        && last.filter(one -> wasProbedAsRefusing(one, role)).isPresent();
                 // what it did during a silence is unknown, so its answers before and after are no chain
                 if (silence.isPresent()) {
                     roles.clear();
@@ -94,13 +94,12 @@ final class Dossier {
         }
     }
 
-    private boolean refusedBeforeSilence(Role last, Role now) {
+    private boolean wasProbedAsRefusing(Role last, Role now) {
         return last.process().runId().equals(now.process().runId())
-                && (mayStillRefuse
-                        || silence.isPresent() && last.refusals().stream().anyMatch(Cause::isProbed));
+                && (mayStillRefuse || last.refusals().stream().anyMatch(Cause::isProbed));
     }
 
-    /** Whether a probe had found a refusal before a silence, and no probe has looked again. */
+    /** Whether a probe had found a refusal before a silence or a sleep, and no probe has looked again. */
     boolean mayStillRefuse() {
         return mayStillRefuse;
     }

@@ -82,7 +82,8 @@ final class Rules {
     /** A master has served no client before its promotion. Its predecessor can have returned unnoticed just before. */
     private static Optional<Span> servedSince(Dossier master) {
         return master.roleBegan()
-                .map(promotion -> Span.at(promotion.earliestMicros() - Tolerances.RECONNECT_MICROS).with(master.lastRole().orElseThrow().at()));
+                .map(promotion -> Span.at(promotion.earliestMicros() - Tolerances.RECONNECT_MICROS)
+                        .with(master.lastRole().orElseThrow().at()));
     }
 
     /** Each master that clients may be sent to refuses by its own word, or is lost. */

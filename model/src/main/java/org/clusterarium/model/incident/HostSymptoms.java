@@ -156,11 +156,15 @@ final class HostSymptoms {
                                 node -> node.linkConnected() && !node.has(NodeFlag.PFAIL) && !node.has(NodeFlag.FAIL));
     }
 
+    /** A server that all Sentinels have lost says nothing about the host of one. */
     private Stream<NodeId> lostBySentinel(SentinelReport sentinel, DeploymentSnapshot poll) {
         return poll.topology().nodes().stream()
-                .filter(server ->
-                        poll.sentinels().reportingDown(server.address()).contains(sentinel)
-                                && hasLongAnswered(server.id(), sentinel.asOfMicros()))
-                .map(ClusterNode::id);
+                .filter(server -> {
+                    List<SentinelReport> reporting = poll.sentinels().reportingDown(server.address());
+                    return reporting.contains(sentinel)
+                            && reporting.size() < poll.sentinels().answering().size();
+                })
+                .map(ClusterNode::id)
+                .filter(server -> hasLongAnswered(server, sentinel.asOfMicros()));
     }
 }

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.clusterarium.app.engine.monitor.survey.AclProbes;
 import org.clusterarium.app.engine.time.Time;
+import org.clusterarium.model.availability.Tolerances;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -44,6 +45,8 @@ final class AclWatch implements CommandCounts.Reader {
 
     /** The masters that refused when their rules were last read. Unlike those rules, this outlasts a silence. */
     private final Set<NodeId> refusing = ConcurrentHashMap.newKeySet();
+
+    private volatile long polledMicros;
 
     /**
      * @param surveyed tells whether this user may read the ACL of a server, which logs each refusal
@@ -86,6 +89,12 @@ final class AclWatch implements CommandCounts.Reader {
             }
         }));
         refusing.retainAll(polled.nodes().keySet());
+        if (polled.timeMicros() - polledMicros
+                > Tolerances.answerMicros(polled.nodes().size())) {
+            // this program has slept
+            masters.keySet().removeAll(refusing);
+        }
+        polledMicros = polled.timeMicros();
         masters.keySet()
                 .removeIf(id -> !polled.answers(id)
                         || polled.topology()

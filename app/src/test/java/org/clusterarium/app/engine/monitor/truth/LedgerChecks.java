@@ -91,6 +91,10 @@ final class LedgerChecks {
         return !Keys.isServed(period) && hasProbedRefusal(period);
     }
 
+    private static boolean maySilence(Period period) {
+        return period.refusals().contains("DOWN") || period.refusals().contains("PAUSED");
+    }
+
     private static boolean hasProbedRefusal(Period period) {
         return period.refusals().stream().anyMatch(PROBED::contains);
     }
@@ -141,9 +145,11 @@ final class LedgerChecks {
                 .toList();
         boolean isBounded = before.size() == 1
                 && sides.stream().allMatch(side -> side instanceof Service.Served || side instanceof Service.Refused)
-                && !(sides.getFirst() instanceof Service.Refused refused && refused.cause() == Cause.LOST)
+                && !(sides.getFirst() instanceof Service.Refused
+                        && keys.was(LedgerChecks::maySilence, began.earliestMicros(), began.latestMicros()))
                 && !play.world().isObserverDisturbed(began.earliestMicros() - RECOVERY_MICROS, nowMicros);
         long boundMicros = sides.stream().anyMatch(LedgerChecks::isProbed)
+                        || keys.was(LedgerChecks::hasProbedRefusal, began.earliestMicros(), began.latestMicros())
                 ? Tolerances.PROBE_MICROS + 2 * ANSWER_MICROS
                 : TWO_POLLS_MICROS;
         if (isBounded && began.latestMicros() - began.earliestMicros() > boundMicros) {
