@@ -33,8 +33,6 @@ final class Dossier {
     private boolean mayStillRefuse;
     private long closedMicros;
 
-    private long runsSinceMicros = Long.MIN_VALUE;
-
     Dossier(NodeId node) {
         this.node = node;
     }
@@ -43,11 +41,6 @@ final class Dossier {
         switch (evidence) {
             case Role role -> {
                 Optional<Role> last = lastRole();
-                if (last.filter(one ->
-                                one.process().runId().equals(role.process().runId()))
-                        .isEmpty()) {
-                    runsSinceMicros = role.at().latestMicros();
-                }
                 if (last.filter(one -> one.master().isPresent() == role.master().isPresent())
                         .isEmpty()) {
                     roleBegan = Optional.of(
@@ -117,7 +110,7 @@ final class Dossier {
     }
 
     /** A witness keeps its last sign of life. One that gives no date for a loss has had it since its first report of it. */
-    private Sight dated(Sight sight, Optional<Sight> before, Span at) {
+    private static Sight dated(Sight sight, Optional<Sight> before, Span at) {
         OptionalLong alive = Stream.concat(Stream.of(sight), before.stream())
                 .flatMapToLong(one -> one.aliveMicros().stream())
                 .max();
@@ -155,11 +148,6 @@ final class Dossier {
     /** Contains the moment at which it became a master or a replica, whichever it last was. */
     Optional<Span> roleBegan() {
         return roleBegan;
-    }
-
-    /** When its present process first answered. */
-    long runsSinceMicros() {
-        return runsSinceMicros;
     }
 
     /** Notes that clients do not reach it. That holds until it answers, also when a successor serves them. */

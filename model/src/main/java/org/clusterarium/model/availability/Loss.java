@@ -49,10 +49,8 @@ final class Loss {
         if (sights.stream().anyMatch(one -> one.sight().contact() == Contact.REACHES)) {
             return Optional.empty();
         }
-        long trustedMicros = newestStartMicros(claims);
         long aliveMicros = sights.stream()
                 .flatMapToLong(one -> one.sight().aliveMicros().stream())
-                .filter(micros -> micros >= trustedMicros)
                 .reduce(lastAnswerMicros(master), Math::max);
         return losses.map(silence.at()::with).map(at -> {
             long missedMicros = sights.stream()
@@ -65,17 +63,6 @@ final class Loss {
                     .orElseThrow();
             return lost(master, at, new Span(aliveMicros, latestMicros));
         });
-    }
-
-    /** A cluster node dates all pongs to its own start, and gossip spreads these dates. So only later ones are signs of life. */
-    private static long newestStartMicros(Claims claims) {
-        return claims.witnesses().stream()
-                .filter(witness -> witness.report(claims.now())
-                        .filter(said -> said.kind() == Evidence.Reporter.CLUSTER_NODE)
-                        .isPresent())
-                .mapToLong(Dossier::runsSinceMicros)
-                .max()
-                .orElse(Long.MIN_VALUE);
     }
 
     private static long lastAnswerMicros(Dossier master) {

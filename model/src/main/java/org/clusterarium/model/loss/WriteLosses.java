@@ -181,25 +181,27 @@ public final class WriteLosses {
                 term.isSettled());
     }
 
-    private static Loss loss(Term term, List<Term> successors, Lineage lineage) {
+    private Loss loss(Term term, List<Term> successors, Lineage lineage) {
         // after a promotion that was taken back, the server follows the history that it had left
         boolean hasReturned = term.hasFollowed(term.first.history().parentId());
         List<Long> forks = (hasReturned ? Stream.of(term) : successors.stream())
                 .map(one -> one.first.history().inheritedOffset())
                 .sorted()
                 .toList();
-        if (term.wasContinued() || !forks.isEmpty() && term.endedWithin(forks.getFirst())) {
+        boolean hasCopied = hasReturned
+                || successors.stream()
+                        .flatMap(one -> lineage.family(one).stream())
+                        .anyMatch(one -> term.hasFollowed(one.id()));
+        // what its successors have is lost too if a third master has prevailed
+        boolean isAbandoned = !hasCopied && terms.stream().anyMatch(other -> term.hasFollowed(other.id()));
+        if (term.wasContinued() || !isAbandoned && !forks.isEmpty() && term.endedWithin(forks.getFirst())) {
             return new Loss.None();
-        } else if (forks.isEmpty()) {
+        } else if (isAbandoned || forks.isEmpty()) {
             return new Loss.Possible(OptionalLong.empty());
         }
         // of several successors, it is not known which one prevails
         OptionalLong safeUntil = term.safeUntilMicros(forks.getFirst());
         long writes = term.writesBeyond(forks.getLast());
-        boolean hasCopied = hasReturned
-                || successors.stream()
-                        .flatMap(one -> lineage.family(one).stream())
-                        .anyMatch(one -> term.hasFollowed(one.id()));
         return writes > 0 && hasCopied
                 ? new Loss.AtLeast(writes, safeUntil, term.quietFromMicros())
                 : new Loss.Possible(safeUntil);

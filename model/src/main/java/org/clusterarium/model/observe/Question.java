@@ -12,20 +12,15 @@ import org.clusterarium.model.topology.ClusterTopology;
  * @param at from the question to its answer or its failure
  * @param viewed when the server last listed the nodes of its cluster
  * @param view that list with the times of pings and pongs; empty if they are unknown
- * @param clockMicros what its own clock showed during {@code at}; 0 if that is unknown
  * @param histories the replication ids of the server; empty if they are unknown
  * @param awaitsProbe whether there are signs of a pause or an ACL that no probe has looked into yet
  */
 public record Question(
-        Span at,
-        Span viewed,
-        Optional<ClusterTopology> view,
-        long clockMicros,
-        Set<String> histories,
-        boolean awaitsProbe) {
+        Span at, Span viewed, Optional<ClusterTopology> view, Set<String> histories, boolean awaitsProbe) {
+
     /** A question of which only the time is known. */
     public static Question at(Span at) {
-        return new Question(at, at, Optional.empty(), 0, Set.of(), false);
+        return new Question(at, at, Optional.empty(), Set.of(), false);
     }
 
     /** @param askedMicros and {@code viewAskedMicros} are not later than the questions */
@@ -34,12 +29,11 @@ public record Question(
                 Span.at(answer.timeMicros()).with(Span.at(askedMicros)),
                 Span.at(answer.viewMicros()).with(Span.at(viewAskedMicros)),
                 Optional.of(answer.view()),
-                answer.info().clockMicros(),
                 answer.shape().has(Capability.BUS) ? Set.of() : answer.info().histories(),
                 false);
     }
 
     public Question awaitingProbe() {
-        return new Question(at, viewed, view, clockMicros, histories, true);
+        return new Question(at, viewed, view, histories, true);
     }
 }

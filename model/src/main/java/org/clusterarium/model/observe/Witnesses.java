@@ -28,8 +28,6 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Reads what cluster nodes, replicas and Sentinels say about masters. Their times become ages, because the clocks of other machines can be wrong. */
 final class Witnesses {
-    /** A cluster node takes over the time of a pong from gossip, if that lies no further in its future than this. */
-    private static final long GOSSIP_MICROS = 500_000;
 
     /**
      * The replication link of a replica.
@@ -72,7 +70,7 @@ final class Witnesses {
             // no client can be sent to an owner without an address
             if (!heard.contains(owner.id()) && !owner.has(NodeFlag.NOADDR)) {
                 routes.add(new Route("", owner.id(), owner.slots(), List.of()));
-                Sight sight = question.view().isPresent() ? sight(owner, view, question) : sight(owner);
+                Sight sight = question.view().isPresent() ? sight(owner, view, question.viewed()) : sight(owner);
                 sights.put(owner.id(), self.masterId().equals(Optional.of(owner.id())) ? link.addTo(sight) : sight);
             }
         }
@@ -83,23 +81,22 @@ final class Witnesses {
         return Sight.of(isFlagged(master) || !master.linkConnected() ? Contact.LOST : Contact.WAITS);
     }
 
-    /** A flag can be hearsay, and outlasts a return, so it counts only while the node's own ping waits. */
-    private static Sight sight(ClusterNode master, ClusterTopology view, Question question) {
+    /**
+     * A flag can be hearsay, and outlasts a return, so it counts only while the node's own ping waits. The time of a pong is no sign of life: a node dates all
+     * pongs to its own start, and takes over such dates from gossip.
+     */
+    private static Sight sight(ClusterNode master, ClusterTopology view, Span at) {
         long newestMillis = view.nodes().stream()
                 .mapToLong(node -> Math.max(node.pingSentMillis(), node.pongReceivedMillis()))
                 .max()
                 .orElseThrow();
         boolean waits = master.pingSentMillis() != 0;
         boolean isLost = !master.linkConnected() || waits && isFlagged(master);
-        long clockMillis = question.clockMicros() / 1_000;
+
         return new Sight(
                 isLost ? Contact.LOST : waits ? Contact.WAITS : Contact.REACHES,
-                master.pongReceivedMillis() != 0 && master.pongReceivedMillis() <= clockMillis
-                        ? ago(question.at().earliestMicros() - GOSSIP_MICROS, clockMillis - master.pongReceivedMillis())
-                        : OptionalLong.empty(),
-                waits
-                        ? ago(question.viewed().latestMicros(), newestMillis - master.pingSentMillis())
-                        : OptionalLong.empty());
+                OptionalLong.empty(),
+                waits ? ago(at.latestMicros(), newestMillis - master.pingSentMillis()) : OptionalLong.empty());
     }
 
     private static boolean isFlagged(ClusterNode node) {

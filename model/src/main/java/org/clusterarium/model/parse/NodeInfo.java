@@ -32,7 +32,6 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param copies statistics of full syncs, from its master or to its replicas
  * @param clients connected now, without replicas and links of the cluster bus
  * @param runId {@code run_id}, which is new after each start of the process; empty if unknown
- * @param clockMicros the Unix time by the server's own clock, since Redis 6.2
  */
 public record NodeInfo(
         String version,
@@ -55,8 +54,7 @@ public record NodeInfo(
         SyncStatistics copies,
         long clients,
         Platform platform,
-        String runId,
-        long clockMicros) {
+        String runId) {
     /** INFO lacks this setting. A reader that knows it adds it as a field. */
     public static final String WANTED_REPLICAS = "min-replicas-to-write";
     /** INFO does not tell whether a failed snapshot stops writes. If the settings say so, a reader adds this field with the value 1. */
@@ -110,8 +108,7 @@ public record NodeInfo(
                 SyncStatistics.of(info),
                 info.number("connected_clients").orElse(0),
                 Platform.of(info),
-                info.text("run_id").orElse(""),
-                info.number("server_time_usec").orElse(0));
+                info.text("run_id").orElse(""));
     }
 
     /**

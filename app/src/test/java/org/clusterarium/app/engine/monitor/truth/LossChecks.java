@@ -115,7 +115,8 @@ final class LossChecks {
             case IncidentFact.WritesLost lost ->
                 write.sentMicros() <= lost.beforeMicros() && concerns(lost.master(), lost.afterMicros(), write);
             case IncidentFact.WritesMayBeLost doubt ->
-                write.sentMicros() <= incident.endMicros().orElse(Long.MAX_VALUE)
+                (write.sentMicros() <= incident.endMicros().orElse(Long.MAX_VALUE)
+                                || incident.facts().stream().anyMatch(IncidentFact.NotWatched.class::isInstance))
                         && doubt.master()
                                 .map(master -> concerns(master, doubt.afterMicros(), write))
                                 .orElseGet(() -> isAfter(write, doubt.afterMicros()));
