@@ -137,7 +137,7 @@ final class LedgerChecks {
         }
     }
 
-    /** With a healthy observer, a border is known within two polls. Only the start of a contest and the return of a silent master have no such bound. */
+    /** With a healthy observer, a border is known within two polls. There is no such bound for a contest, or while a question to a silent master is open. */
     private void checkWidth(Stretch stretch, List<Stretch> before, long nowMicros) {
         Span began = stretch.began();
         List<Service> sides = Stream.concat(before.stream(), Stream.of(stretch))
@@ -145,8 +145,10 @@ final class LedgerChecks {
                 .toList();
         boolean isBounded = before.size() == 1
                 && sides.stream().allMatch(side -> side instanceof Service.Served || side instanceof Service.Refused)
-                && !(sides.getFirst() instanceof Service.Refused
-                        && keys.was(LedgerChecks::maySilence, began.earliestMicros(), began.latestMicros()))
+                && !keys.was(
+                        LedgerChecks::maySilence,
+                        began.earliestMicros(),
+                        sides.getFirst().equals(Service.SERVED) ? began.earliestMicros() : began.latestMicros())
                 && !play.world().isObserverDisturbed(began.earliestMicros() - RECOVERY_MICROS, nowMicros);
         long boundMicros = sides.stream().anyMatch(LedgerChecks::isProbed)
                         || keys.was(LedgerChecks::hasProbedRefusal, began.earliestMicros(), began.latestMicros())
