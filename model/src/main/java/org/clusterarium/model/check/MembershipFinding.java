@@ -152,7 +152,7 @@ public sealed interface MembershipFinding extends Finding {
     @WireName("BusPortClosed")
     record BusPortClosed(NodeId node, int busPort) implements MembershipFinding {}
 
-    /** A fault of a lab has cut hosts off from the others. The nodes notice that only after their timeout. The hosts are listed as text. */
+    /** These hosts answer this program, but are cut off from the others. They are listed as text. */
     @Judgement(area = Area.MEMBERS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("NetworkCut")
     record NetworkCut(String hosts) implements MembershipFinding {}

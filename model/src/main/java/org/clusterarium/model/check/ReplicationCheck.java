@@ -67,7 +67,8 @@ public final class ReplicationCheck {
                     && !own.platform().isOtherProduct()) {
                 findings.add(new ReplicationFinding.ReplicaSendsNoAck(replica.id(), master));
             } else if (masterState != null
-                    && masterState.replicationOffset() - own.replicationOffset() > NodeStatus.NORMAL_LAG_BYTES) {
+                    && masterState.replicationOffset() - own.replicationOffset()
+                            > (own.isStalled() ? 0 : NodeStatus.NORMAL_LAG_BYTES)) {
                 findings.add(new ReplicationFinding.ReplicaLags(
                         replica.id(), master, masterState.replicationOffset() - own.replicationOffset()));
             }

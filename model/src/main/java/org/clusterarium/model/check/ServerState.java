@@ -37,6 +37,9 @@ import org.clusterarium.model.topology.SlotSet;
 public record ServerState(
         Optional<NodeInfo> info, Optional<Probes> probes, Optional<NodeStatus> status, boolean isClusterDown) {
 
+    /** A master pings its replicas every ten seconds by default. */
+    private static final long STALL_SECONDS = 15;
+
     /** The state of a server that was not asked. */
     public static final ServerState UNKNOWN =
             new ServerState(Optional.empty(), Optional.empty(), Optional.empty(), false);
@@ -186,6 +189,13 @@ public record ServerState(
     /** False only for a replica whose replication link is known to be down. */
     public boolean masterLinkUp() {
         return newest(NodeStatus::masterLinkUp, reply -> reply.master() || reply.masterLinkUp(), true);
+    }
+
+    /** Whether this replica has long received nothing. After a cut, TCP can hold back the stream for a minute while both ends call the link up. */
+    public boolean isStalled() {
+        return info.filter(reply -> reply.masterSilentSeconds() >= STALL_SECONDS
+                        && reply.replicationOffset() == replicationOffset())
+                .isPresent();
     }
 
     /** Whether this replica is receiving a full sync. */

@@ -301,7 +301,10 @@ public final class HealthJudge {
                 if (finding instanceof ReplicationFinding.ReplicaLags lag) {
                     List<NodeId> replicaAndMaster = List.of(lag.replica(), lag.master());
                     present.add(replicaAndMaster);
-                    lags.put(replicaAndMaster, new LastSeen(finding, nowMicros));
+                    // a smaller lag is a stall, which has lasted long enough to be read
+                    if (lag.bytes() > NodeStatus.NORMAL_LAG_BYTES) {
+                        lags.put(replicaAndMaster, new LastSeen(finding, nowMicros));
+                    }
                 }
             }
             Map<Finding, Long> past = new LinkedHashMap<>();

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.ClientTimeouts;
@@ -17,6 +19,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.LostImporters;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.NetworkCuts;
 import org.clusterarium.model.check.OutageCheck;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.Progress;
@@ -38,7 +41,6 @@ import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.LastingFaults;
-import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
 /** Turns evidence into findings. The command line, the window and the collector all call it, and none of them has a rule of its own. Pure. */
@@ -60,6 +62,7 @@ public final class HealthRules {
                 .map(now -> new OutageCheck(now, checked).findings())
                 .orElse(checked));
         evidence.polled.ifPresent(polled -> correctByPolls(findings, polled));
+        evidence.judged.ifPresent(now -> applyPartition(findings, now, cutOffHosts(now, evidence.polled)));
         evidence.polled
                 .filter(polled -> hasUnexplainedRefusal(findings, polled))
                 .ifPresent(any -> findings.add(new ServiceFinding.LabClientRefused()));
@@ -208,7 +211,6 @@ public final class HealthRules {
                 && (isFormerMaster(lone.master(), polled.now()) || wasReplacedWhileDown(lone.master(), polled)));
         findings.removeIf(finding -> finding instanceof SentinelFinding.OutOfReach unreached
                 && hasReturnedWithin(FIRST_ANSWER_MICROS, unreached.server(), polled));
-        applyLabPartition(findings, polled.now(), polled.timeline());
     }
 
     /** Whether Sentinels watch the servers, and this one is dead or replaced. Its replicas have left it for its successor, so it needs no new one. */
@@ -284,9 +286,23 @@ public final class HealthRules {
                                 && change.node().equals(node));
     }
 
-    /** Reports a lab's network partition before its nodes notice it. Drops failure findings about nodes that are merely on the other side. */
-    private static void applyLabPartition(List<Finding> findings, DeploymentSnapshot now, Timeline timeline) {
-        Set<String> hosts = LastingFaults.at(timeline, now.timeMicros()).cutOff();
+    /** A lab knows a cut before its nodes notice it. A host that wakes up has lost the others too, for a moment. */
+    private static Set<String> cutOffHosts(DeploymentSnapshot now, Optional<HealthEvidence.Polled> polled) {
+        Set<String> ofLab = polled.map(one ->
+                        LastingFaults.at(one.timeline(), now.timeMicros()).cutOff())
+                .orElse(Set.of());
+        return !ofLab.isEmpty()
+                ? ofLab
+                : NetworkCuts.of(now).stream()
+                        .filter(host -> polled.stream()
+                                .noneMatch(one -> host.nodes().stream()
+                                        .anyMatch(node -> hasReturnedWithin(FIRST_ANSWER_MICROS, node, one))))
+                        .map(host -> host.host().name())
+                        .collect(Collectors.toSet());
+    }
+
+    /** Reports a network partition. Drops failure findings about nodes that are merely on the other side. */
+    private static void applyPartition(List<Finding> findings, DeploymentSnapshot now, Set<String> hosts) {
         if (!hosts.isEmpty()) {
             findings.removeIf(finding -> isFailureOfAnsweringNode(finding, now));
             findings.replaceAll(finding ->

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.NetworkCuts;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.Capability;
@@ -47,8 +48,8 @@ final class HostSymptoms {
         List<HostStatus> hit = poll.hosts().size() < 2
                 ? List.of()
                 : poll.hosts().stream()
-                        .filter(host ->
-                                host.nodes().stream().anyMatch(failed::contains) || hasPartedSentinel(host, poll))
+                        .filter(host -> host.nodes().stream().anyMatch(failed::contains)
+                                || NetworkCuts.hasPartedSentinel(host, poll))
                         .toList();
         Symptom.endWhere(
                 symptoms,
@@ -86,14 +87,15 @@ final class HostSymptoms {
                 && starts.size() == host.nodes().size()
                 && starts.size() + sentinels.size() > 1
                 && starts.getLast() - starts.getFirst() <= TOGETHER_MICROS
-                && host.nodes().stream().noneMatch(node -> poll.answers(node) || isLinked(node, poll))
+                && host.nodes().stream().noneMatch(poll::answers)
+                && !hasUnequalFates(host, poll)
                 && sentinels.stream().noneMatch(SentinelReport::answers);
         if (isDown) {
             return Optional.of(
                     until -> new IncidentFact.HostDown(since, host.host().name(), host.nodes(), until));
         }
         boolean isCutOff = host.nodes().stream().allMatch(poll::answers)
-                && (hasPartedSentinel(host, poll)
+                && (NetworkCuts.hasPartedSentinel(host, poll)
                         || Stream.concat(
                                         host.nodes().stream().flatMap(node -> lostByServer(node, poll)),
                                         sentinels.stream().flatMap(sentinel -> lostBySentinel(sentinel, poll)))
@@ -102,31 +104,6 @@ final class HostSymptoms {
                 ? Optional.of(until -> new IncidentFact.HostCutOff(
                         since, host.host().name(), host.nodes(), poll.topology().has(Capability.BUS), until))
                 : Optional.empty();
-    }
-
-    /**
-     * Whether a Sentinel of the host and at least two others have lost each other. That shows the cut before a failover does, after which the Sentinels start the
-     * timeout of the old master again.
-     */
-    private static boolean hasPartedSentinel(HostStatus host, DeploymentSnapshot poll) {
-        List<SentinelReport> answering =
-                poll.sentinels().all().stream().filter(SentinelReport::answers).toList();
-        List<SentinelReport> outside =
-                answering.stream().filter(one -> !host.has(one.address())).toList();
-        return outside.size() > 1
-                && answering.stream()
-                        .filter(one -> host.has(one.address()))
-                        .anyMatch(
-                                own -> outside.stream().allMatch(other -> hasLost(own, other) && hasLost(other, own)));
-    }
-
-    private static boolean hasLost(SentinelReport sentinel, SentinelReport peer) {
-        return sentinel.masters().stream()
-                .flatMap(master -> master.sentinels().stream())
-                .anyMatch(seen ->
-                        seen.address().hostAndPort().equals(peer.address().hostAndPort())
-                                && seen.isLost()
-                                && !seen.isRefusing());
     }
 
     /** Only a cluster node that has lost most masters counts. A broken replication link does not: a server that is paused has one too. */
@@ -143,17 +120,18 @@ final class HostSymptoms {
         return witnessMicros - answeringMicros.getOrDefault(server, witnessMicros) > TOGETHER_MICROS;
     }
 
-    /** Whether all cluster nodes that answer are still in touch with a server. They are if it only pauses its clients. */
-    private static boolean isLinked(NodeId server, DeploymentSnapshot poll) {
-        List<ClusterNode> seen = poll.views().entrySet().stream()
-                .filter(view -> poll.answers(view.getKey()))
-                .flatMap(view -> view.getValue().node(server).stream())
-                .toList();
+    /** Whether all cluster nodes have lost their link to one server of the host, and none to another. That one may only pause its clients. */
+    private static boolean hasUnequalFates(HostStatus host, DeploymentSnapshot poll) {
         return poll.topology().has(Capability.BUS)
-                && !seen.isEmpty()
-                && seen.stream()
-                        .allMatch(
-                                node -> node.linkConnected() && !node.has(NodeFlag.PFAIL) && !node.has(NodeFlag.FAIL));
+                && Stream.of(true, false)
+                        .allMatch(isLinked -> host.nodes().stream()
+                                .anyMatch(server -> poll.views().entrySet().stream()
+                                        .filter(view -> poll.answers(view.getKey()))
+                                        .flatMap(view -> view.getValue().node(server).stream())
+                                        .allMatch(seen -> isLinked
+                                                == (seen.linkConnected()
+                                                        && !seen.has(NodeFlag.PFAIL)
+                                                        && !seen.has(NodeFlag.FAIL)))));
     }
 
     /** A server that all Sentinels have lost says nothing about the host of one. */

@@ -8,9 +8,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.NetworkCuts;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -261,9 +263,16 @@ final class NodeSymptoms {
         lost.keySet().stream()
                 .filter(id -> !nodes.containsKey(id) && !renamed.contains(id))
                 .forEach(removed::add);
+        // after a failover, Sentinels start the timeout of the old master again
+        Set<NodeId> behindCut = lost.isEmpty()
+                ? Set.of()
+                : NetworkCuts.of(now.snapshot()).stream()
+                        .flatMap(host -> host.nodes().stream())
+                        .collect(Collectors.toSet());
         Symptom.endWhere(
                 lost,
-                id -> !nodes.containsKey(id) || !now.isLost(nodes.get(id)) && !now.isLostToClients(id),
+                id -> !nodes.containsKey(id)
+                        || !now.isLost(nodes.get(id)) && !now.isLostToClients(id) && !behindCut.contains(id),
                 changeMicros);
         Stream.of(unreplaced, failed, doubted.keySet()).forEach(some -> some.retainAll(lost.keySet()));
         lost.forEach((id, symptom) -> {

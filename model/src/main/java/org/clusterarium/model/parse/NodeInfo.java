@@ -32,6 +32,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param copies statistics of full syncs, from its master or to its replicas
  * @param clients connected now, without replicas and links of the cluster bus
  * @param runId {@code run_id}, which is new after each start of the process; empty if unknown
+ * @param masterSilentSeconds for how long a replica whose link is up has received nothing
  */
 public record NodeInfo(
         String version,
@@ -54,7 +55,8 @@ public record NodeInfo(
         SyncStatistics copies,
         long clients,
         Platform platform,
-        String runId) {
+        String runId,
+        long masterSilentSeconds) {
     /** INFO lacks this setting. A reader that knows it adds it as a field. */
     public static final String WANTED_REPLICAS = "min-replicas-to-write";
     /** INFO does not tell whether a failed snapshot stops writes. If the settings say so, a reader adds this field with the value 1. */
@@ -108,7 +110,8 @@ public record NodeInfo(
                 SyncStatistics.of(info),
                 info.number("connected_clients").orElse(0),
                 Platform.of(info),
-                info.text("run_id").orElse(""));
+                info.text("run_id").orElse(""),
+                Math.max(0, info.number("master_last_io_seconds_ago").orElse(0)));
     }
 
     /**

@@ -195,6 +195,23 @@ class ReplicaSettingCheckTest {
     }
 
     /** @param info the version, and further lines of INFO */
+    @Test
+    void aReplicaThatHasLongReceivedNothingLagsByAnyAmount() {
+        ServerState master = facts("8.0.6\r\nrole:master\r\nmaster_repl_offset:900");
+        String replica =
+                "8.0.6\r\nrole:slave\r\nmaster_link_status:up\r\nslave_repl_offset:100\r\nmaster_last_io_seconds_ago:";
+
+        assertThat(Stream.of(9, 31)
+                        .map(seconds -> HealthCheck.check(new ClusterObservation(
+                                        List.of(new NodeView(id(0), CLUSTER)),
+                                        Map.of(),
+                                        Map.of(id(0), master, id(3), facts(replica + seconds)),
+                                        Map.of(),
+                                        Map.of()))
+                                .contains(new ReplicationFinding.ReplicaLags(id(3), id(0), 800))))
+                .containsExactly(false, true);
+    }
+
     private static ServerState facts(String info) {
         return ServerState.of(NodeInfo.parse("redis_version:" + info + "\r\n"), false);
     }

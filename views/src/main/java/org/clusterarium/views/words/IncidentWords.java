@@ -102,7 +102,9 @@ public final class IncidentWords {
         Stream<IncidentFact> always =
                 incident.facts().stream().filter(fact -> isAlwaysTold(fact, incident, from, refusals));
         Stream<IncidentFact> causes = incident.facts().stream()
-                .filter(IncidentFact.OfHost.class::isInstance)
+                // one that was over before the latest outage did not cause it
+                .filter(fact -> fact instanceof IncidentFact.OfHost cause
+                        && cause.untilMicros().orElse(Long.MAX_VALUE) >= from)
                 .limit(MAX_LISTED);
         Stream<IncidentFact> further =
                 incident.facts().stream().filter(incident::isHangOrSplitBrain).limit(MAX_LISTED);

@@ -159,6 +159,10 @@ class ProductionScenariosTest {
         assertThat(run.summaries()).noneMatch(text -> text.contains("answer"));
         assertThat(run.incidents().getFirst().lostWrites()).isBetween(1L, run.lostWrites());
         assertThat(run.findings()).noneMatch(MembershipFinding.NotAsked.class::isInstance);
+        assertThat(run.findingsAt(25))
+                .contains(new MembershipFinding.NetworkCut("10.0.0.1"))
+                .noneMatch(finding -> finding instanceof MembershipFinding.NodeFailed
+                        || finding instanceof MembershipFinding.NodeSuspected);
     }
 
     @Test
@@ -185,6 +189,19 @@ class ProductionScenariosTest {
             assertThat(incident.endMicros()).isEmpty();
             assertThat(incident.absentServers()).hasSize(2);
         });
+    }
+
+    @Test
+    void anAlarmDoesNotBeginWithTheCauseOfAnEarlierOutage() {
+        Run run = Run.of(
+                55,
+                Shape.cluster(),
+                Event.at(10, What.CUT_OFF, Who.master(0)).lasting(20),
+                Event.at(33, What.KILL_HOST, Who.master(2)));
+
+        assertThat(run.summaries().getLast())
+                .startsWith("Host 10.0.0.3 is down.")
+                .doesNotContain("cut off");
     }
 
     @Test

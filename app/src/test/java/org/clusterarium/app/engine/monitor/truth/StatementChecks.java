@@ -17,6 +17,7 @@ import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.availability.Tolerances;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Notification;
@@ -70,6 +71,9 @@ final class StatementChecks {
             String kind = finding.getClass().getSimpleName();
             if (finding.state() == HealthState.OUTAGE
                     && !was(Keys::isOutage, polledMicros - EVIDENCE_MICROS, nowMicros)) {
+                faults.add(play.fault("false headline " + kind, nowMicros, finding));
+            }
+            if (finding instanceof MembershipFinding.NetworkCut && troubles().noneMatch(NETWORK_FAULTS::contains)) {
                 faults.add(play.fault("false headline " + kind, nowMicros, finding));
             }
             if (finding.state() == HealthState.OUTAGE && mixesShards(finding)) {
