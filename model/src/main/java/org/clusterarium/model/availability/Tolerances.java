@@ -20,6 +20,9 @@ public final class Tolerances {
     /** A deployment that no view shows is polled every 15 s, and a probe follows the signs in a poll. */
     public static final long PROBE_MICROS = 15_000_000 + 2 * ANSWER_MICROS;
 
+    /** A span of two polls is told as a single moment. */
+    public static final long EXACT_MICROS = 3_000_000;
+
     private Tolerances() {}
 
     /** How long an answer proves the present. Served hides no longer outage, apart from those that only a probe shows. */

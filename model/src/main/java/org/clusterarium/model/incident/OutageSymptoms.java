@@ -15,6 +15,7 @@ import org.clusterarium.model.availability.Cause;
 import org.clusterarium.model.availability.Service;
 import org.clusterarium.model.availability.Span;
 import org.clusterarium.model.availability.Stretch;
+import org.clusterarium.model.availability.Tolerances;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.OutageCheck;
@@ -27,8 +28,6 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Turns the refused and contested stretches of the ledger into symptoms. It judges nothing: it only chooses which are long enough for an incident, and a likely moment in each span. */
 final class OutageSymptoms {
-    /** A span up to this length counts as one moment: polls are a second apart, and a hang shows a second or two later. */
-    private static final long EXACT_MICROS = 3_000_000;
 
     /** A planned failover silences the old master for no longer than this. */
     static final long PROMOTION_MICROS = 1_500_000;
@@ -203,13 +202,13 @@ final class OutageSymptoms {
     /** The guess, if the span allows it. */
     private static long likely(long guessMicros, Span span) {
         long nearest = Math.clamp(guessMicros, span.earliestMicros(), span.latestMicros());
-        return nearest == guessMicros || span.micros() > EXACT_MICROS
+        return nearest == guessMicros || span.micros() > Tolerances.EXACT_MICROS
                 ? nearest
                 : span.earliestMicros() + span.micros() / 2;
     }
 
     private static Optional<IncidentFact> imprecise(long micros, Span span) {
-        return span.micros() > EXACT_MICROS
+        return span.micros() > Tolerances.EXACT_MICROS
                 ? Optional.of(new IncidentFact.Imprecise(micros, span.earliestMicros(), span.latestMicros()))
                 : Optional.empty();
     }

@@ -141,6 +141,9 @@ final class DisruptionReader {
         long likely =
                 timeline.events(Math.clamp(span.earliestMicros(), firstMicros, latest), until + 1).reversed().stream()
                         .filter(event -> hasEvents && (!isLoss || ProcessStory.takesNodesAway(event)))
+                        // this program can have lost its route long before the master failed
+                        .filter(event -> !(isLoss && event instanceof TraceEvent.Answering)
+                                || latest - event.timeMicros() <= Tolerances.EXACT_MICROS)
                         .filter(event ->
                                 changed(event).filter(masters::contains).isPresent())
                         .mapToLong(TraceEvent::timeMicros)

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.clusterarium.model.availability.Cause;
 import org.clusterarium.model.availability.Service;
+import org.clusterarium.model.availability.Tolerances;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.trace.Disruption;
 import org.clusterarium.model.trace.FailoverStory;
@@ -19,9 +20,6 @@ import org.clusterarium.views.timeline.Phase.Kind;
 final class PhaseReader {
     /** A part that is shorter only shows that an event and a border are a poll apart. It joins a neighbour with the same service. */
     private static final long SLIVER_MICROS = 1_000_000;
-
-    /** A span up to this length counts as one moment: polls are a second apart, and a hang shows a second or two later. */
-    private static final long EXACT_MICROS = 3_000_000;
 
     private static final Set<Kind> UNNOTICED = Set.of(Kind.OFF, Kind.FAULT, Kind.SILENT, Kind.EARLIER);
     private static final Set<Kind> OF_ELECTION = Set.of(Kind.WAITING, Kind.ELECTION, Kind.PROMOTION);
@@ -86,7 +84,7 @@ final class PhaseReader {
         if (!proven.isEmpty()) {
             boolean mayBeOlder = proven.stream()
                     .allMatch(one ->
-                            one.fromMicros() == from && from - one.start().earliestMicros() > EXACT_MICROS);
+                            one.fromMicros() == from && from - one.start().earliestMicros() > Tolerances.EXACT_MICROS);
             // the poll that ends the outage follows the promotion
             boolean awaitsPoll =
                     label.kind() == Kind.PROMOTED && endMicros - label.fromMicros() < SLIVER_MICROS && to == endMicros;

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.availability.Span;
+import org.clusterarium.model.availability.Tolerances;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.health.Notification;
@@ -28,7 +29,7 @@ public final class IncidentWords {
 
     private static final long MICROS_PER_MILLI = 1_000;
     private static final long MICROS_PER_SECOND = 1_000_000;
-    private static final long EXACT_MICROS = 3_000_000;
+
     /** A story says how long ago an older change was, so that it does not read as the cause. */
     private static final long RECENT_MICROS = 30_000_000;
 
@@ -177,7 +178,7 @@ public final class IncidentWords {
                         .filter(any -> incident.refusalMicros().isPresent()))
                 .map(IncidentFact::timeMicros)
                 .or(() -> incident.outage().map(any -> incident.headlineMicros()))
-                .map(start -> start - EXACT_MICROS)
+                .map(start -> start - Tolerances.EXACT_MICROS)
                 .orElse(Long.MIN_VALUE);
     }
 
@@ -274,13 +275,16 @@ public final class IncidentWords {
     /** Whether a fact leads up to the outage. It must not take the place of the outage in a summary. */
     private static boolean isJustBeforeOutage(IncidentFact fact, Incident incident) {
         long before = incident.headlineMicros() - fact.timeMicros();
-        return before > 0 && before <= EXACT_MICROS && !(isOwnChange(fact) || fact instanceof IncidentFact.LossAnswer);
+        return before > 0
+                && before <= Tolerances.EXACT_MICROS
+                && !(isOwnChange(fact) || fact instanceof IncidentFact.LossAnswer);
     }
 
     /** A change as a sentence. It names the period in which the change happened, unless that is only seconds long. */
     public String change(Change change) {
         String what = changes.sentence(change);
-        boolean isExact = change instanceof Change.Operated || change.toMicros() - change.fromMicros() <= EXACT_MICROS;
+        boolean isExact =
+                change instanceof Change.Operated || change.toMicros() - change.fromMicros() <= Tolerances.EXACT_MICROS;
         return isExact
                 ? what
                 : texts.get("change.between", what, dateAndTime(change.fromMicros()), dateAndTime(change.toMicros()));

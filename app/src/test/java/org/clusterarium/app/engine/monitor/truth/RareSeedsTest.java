@@ -13,6 +13,7 @@ class RareSeedsTest {
     @CsvSource({
         "334, Sentinels name a master just after its ACL is lifted",
         "486, Sentinels name a replica whose promotion was not seen",
+        "493, the observer loses its route long before the master dies",
         "559, one server of a host dies while the other is paused",
         "576, a Sentinel has not yet noticed a return",
         "625, the clock of a Sentinel has jumped",
