@@ -102,11 +102,6 @@ public final class IncidentWords {
                 .toList();
         Stream<IncidentFact> always =
                 incident.facts().stream().filter(fact -> isAlwaysTold(fact, incident, from, refusals));
-        Stream<IncidentFact> causes = incident.facts().stream()
-                // one that was over before the latest outage did not cause it
-                .filter(fact -> fact instanceof IncidentFact.OfHost cause
-                        && cause.untilMicros().orElse(Long.MAX_VALUE) >= from)
-                .limit(MAX_LISTED);
         Stream<IncidentFact> further =
                 incident.facts().stream().filter(incident::isHangOrSplitBrain).limit(MAX_LISTED);
         Stream<IncidentFact> takeover = incident.facts().stream()
@@ -117,7 +112,7 @@ public final class IncidentWords {
                 .distinct()
                 .filter(fact -> !first.contains(fact));
         return Stream.of(
-                        Stream.of(causes, first.stream(), rest)
+                        Stream.of(causes(incident, from), first.stream(), rest)
                                 .flatMap(Function.identity())
                                 .map(fact -> sentence(incident, fact)),
                         outages(incident).stream(),
@@ -180,6 +175,14 @@ public final class IncidentWords {
                 .or(() -> incident.outage().map(any -> incident.headlineMicros()))
                 .map(start -> start - Tolerances.EXACT_MICROS)
                 .orElse(Long.MIN_VALUE);
+    }
+
+    /** A cause that was over before the latest outage did not cause it. */
+    private static Stream<IncidentFact> causes(Incident incident, long fromMicros) {
+        return incident.facts().stream()
+                .filter(fact -> fact instanceof IncidentFact.OfHost cause
+                        && cause.untilMicros().orElse(Long.MAX_VALUE) >= fromMicros)
+                .limit(MAX_LISTED);
     }
 
     /** Such facts would crowd out a second failed master. The return of only one master would read as if the other had stayed away. */
