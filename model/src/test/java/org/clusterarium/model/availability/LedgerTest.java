@@ -197,6 +197,20 @@ class LedgerTest {
     }
 
     @Test
+    void aProbeFromBeforeTheSentinelsLeftTheRivalProvesNoRefusal() {
+        healthy();
+        master(B, Cause.ACL);
+        names(B);
+        master(B, Cause.ACL);
+        assertThat(service()).isEqualTo(Service.UNKNOWN);
+
+        now += 6 * SECOND;
+        master(A);
+        master(B, Cause.ACL);
+        assertThat(service()).isEqualTo(new Service.Refused(Cause.ACL, Optional.of(B)));
+    }
+
+    @Test
     void aMasterThatIsPausedOrMayBeIsNoRival() {
         healthy();
         master(B);

@@ -311,6 +311,19 @@ class ProductionScenariosTest {
     }
 
     @Test
+    void oneOfTwoMastersProvesNoRefusal() {
+        Run run = Run.of(
+                40,
+                Shape.sentinels(1),
+                Event.at(8, What.FULL_MEMORY, Who.master(0)),
+                Event.at(10, What.CUT_OFF, Who.master(0)),
+                Event.at(25, What.OBSERVER_LOSES_ROUTE, Who.master(0)));
+
+        assertThat(run.services(24)).containsOnly(Service.SERVED);
+        assertThat(run.services(35)).containsOnly(Service.UNKNOWN);
+    }
+
+    @Test
     void twoMastersAreASplitBrainEverywhereAtOnce() {
         Run run = Run.of(30, Shape.sentinels(1), Event.at(10, What.FAILOVER, Who.replica(0)));
 
