@@ -33,6 +33,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates the health of one deployment continuously. Each snapshot is judged together with the latest survey, which provides the servers' settings. The page of a
@@ -52,6 +53,9 @@ public final class HealthJudge {
     private final PastFindings remembered;
     private Optional<Surveyed> lastSurvey = Optional.empty();
     private boolean hasSurveyed;
+
+    /** The last snapshot that has matched the latest survey. A calm deployment is asked about the same one four times a second. */
+    private @Nullable DeploymentSnapshot upToDate;
 
     /** For each server, the latest survey that has read its settings. */
     private final Map<NodeId, SurveyResult> lastRead = new HashMap<>();
@@ -78,6 +82,7 @@ public final class HealthJudge {
                 .map(ClusterSurvey::observation);
         lastSurvey = Optional.of(new Surveyed(then, found, earlier));
         hasSurveyed = true;
+        upToDate = null;
         strayKeys = found.strayKeys();
         ClusterObservation seen = found.survey().observation();
         lastRead.keySet()
@@ -91,6 +96,7 @@ public final class HealthJudge {
     /** Forgets the latest survey, because the servers are being changed. */
     void forgetSurvey() {
         lastRead.clear();
+        upToDate = null;
         lastSurvey = Optional.empty();
     }
 
@@ -101,8 +107,14 @@ public final class HealthJudge {
 
     /** Whether the servers still are as they were at the latest survey. */
     boolean isUpToDate(DeploymentSnapshot now) {
-        return lastSurvey.filter(last -> SurveyResult.isAlike(last.then(), now)).isPresent()
-                && fullerSurvey(now).isEmpty();
+        if (now != upToDate
+                && lastSurvey
+                        .filter(last -> SurveyResult.isAlike(last.then(), now))
+                        .isPresent()
+                && fullerSurvey(now).isEmpty()) {
+            upToDate = now;
+        }
+        return now == upToDate;
     }
 
     /** An earlier survey, if the latest has missed the settings of a master that answers now. Without settings, its risks would vanish and it would look healthy. */

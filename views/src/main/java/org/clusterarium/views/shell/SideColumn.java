@@ -48,8 +48,8 @@ final class SideColumn extends VBox {
     /** When the outage began that took the room of the operation, by the deployment's clock. */
     private long outageMicros;
 
-    /** False for an outage that the user has opened in the past. It may be older than the last operation. */
-    private boolean beganLive;
+    /** Whether the outage began after the last operation had ended. One that the user has opened in the past may be older. */
+    private boolean outdatesCard;
 
     /** Whether an outage has begun since the operation finished, and the deployment is not healthy again. A short column then gives the operation's room to the story. */
     private boolean isFailing;
@@ -174,12 +174,14 @@ final class SideColumn extends VBox {
         if (state == HealthState.OUTAGE) {
             outageMicros =
                     isFailing ? outageMicros : window.moment().snapshot().get().timeMicros();
-            beganLive = isFailing ? beganLive : window.moment().live().get();
+            outdatesCard = isFailing
+                    ? outdatesCard
+                    : window.moment().live().get() && strip.finished().get();
             isFailing = true;
         } else if (isFailing && !hasFailureStory()) {
             isFailing = false;
         } else if (state == HealthState.HEALTHY) {
-            if (yieldsToStory() && beganLive) {
+            if (yieldsToStory() && outdatesCard) {
                 // back after a failure, the card would read as news, and its undo would be out of date
                 strip.dismissFinished();
             }
