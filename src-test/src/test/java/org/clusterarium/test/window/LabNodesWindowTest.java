@@ -456,6 +456,8 @@ class LabNodesWindowTest {
             finish(window);
             inject(window, new Fault.BootHost("host01"));
             window.press("show.state");
+            // until the split brain is proven, its card is not the first
+            window.awaitText("health-reason", "Split brain");
             window.awaitText("doctor", "Make one a replica");
             window.onFx(() -> ((Button) window.find(".doctor-action").getFirst()).fire());
             window.click("wizard-next");
