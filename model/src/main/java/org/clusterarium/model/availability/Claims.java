@@ -35,6 +35,11 @@ record Claims(
                 || bySentinels.stream().anyMatch(route -> route.master().equals(master));
     }
 
+    /** Whether a master answers that no Sentinel names. */
+    boolean hasUnroutedMaster() {
+        return !masters.stream().allMatch(this::isRouted);
+    }
+
     List<Named> bySentinels() {
         return routes.stream()
                 .filter(route -> route.by() == Evidence.Reporter.SENTINEL)

@@ -109,9 +109,8 @@ final class Rules {
                 .filter(role -> asked.stream().anyMatch(master -> role.master().equals(Optional.of(master.node()))))
                 .map(Role::at);
         // and Sentinels can have named a rival since theirs
-        Stream<Span> sentinels = claims.masters().stream().allMatch(claims::isRouted)
-                ? Stream.empty()
-                : claims.bySentinels().stream().map(Claims.Named::at);
+        Stream<Span> sentinels =
+                claims.hasUnroutedMaster() ? claims.bySentinels().stream().map(Claims.Named::at) : Stream.empty();
         return Stream.concat(proofs.stream().map(Proof::at), Stream.concat(replicas, sentinels))
                 .reduce(Span::with)
                 .map(decisive(proofs)::with);
@@ -119,7 +118,7 @@ final class Rules {
 
     /** A rival can have served the clients until the Sentinels named another master, so an older refusal of that one proves nothing. */
     private static boolean followsRoutes(Proof word, Claims claims) {
-        return claims.masters().stream().allMatch(claims::isRouted)
+        return !claims.hasUnroutedMaster()
                 || claims.bySentinels().stream().allMatch(route -> route.since().isBefore(word.at()));
     }
 

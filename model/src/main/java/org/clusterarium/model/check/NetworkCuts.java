@@ -6,7 +6,6 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
@@ -36,15 +35,11 @@ public final class NetworkCuts {
     }
 
     private static boolean hasFlags(ClusterTopology view) {
-        return view.nodes().stream().anyMatch(NetworkCuts::isFlagged);
+        return view.nodes().stream().anyMatch(ClusterNode::isFlagged);
     }
 
     private static boolean hasLost(ClusterTopology view, NodeId node) {
-        return view.node(node).filter(NetworkCuts::isFlagged).isPresent();
-    }
-
-    private static boolean isFlagged(ClusterNode node) {
-        return node.has(NodeFlag.PFAIL) || node.has(NodeFlag.FAIL);
+        return view.node(node).filter(ClusterNode::isFlagged).isPresent();
     }
 
     /**

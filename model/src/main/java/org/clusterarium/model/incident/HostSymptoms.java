@@ -128,10 +128,7 @@ final class HostSymptoms {
                                 .anyMatch(server -> poll.views().entrySet().stream()
                                         .filter(view -> poll.answers(view.getKey()))
                                         .flatMap(view -> view.getValue().node(server).stream())
-                                        .allMatch(seen -> isLinked
-                                                == (seen.linkConnected()
-                                                        && !seen.has(NodeFlag.PFAIL)
-                                                        && !seen.has(NodeFlag.FAIL)))));
+                                        .allMatch(seen -> isLinked == (seen.linkConnected() && !seen.isFlagged()))));
     }
 
     /** A server that all Sentinels have lost says nothing about the host of one. */

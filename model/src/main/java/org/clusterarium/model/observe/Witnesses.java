@@ -78,7 +78,7 @@ final class Witnesses {
     }
 
     private static Sight sight(ClusterNode master) {
-        return Sight.of(isFlagged(master) || !master.linkConnected() ? Contact.LOST : Contact.WAITS);
+        return Sight.of(master.isFlagged() || !master.linkConnected() ? Contact.LOST : Contact.WAITS);
     }
 
     /**
@@ -91,16 +91,12 @@ final class Witnesses {
                 .max()
                 .orElseThrow();
         boolean waits = master.pingSentMillis() != 0;
-        boolean isLost = !master.linkConnected() || waits && isFlagged(master);
+        boolean isLost = !master.linkConnected() || waits && master.isFlagged();
 
         return new Sight(
                 isLost ? Contact.LOST : waits ? Contact.WAITS : Contact.REACHES,
                 OptionalLong.empty(),
                 waits ? ago(at.latestMicros(), newestMillis - master.pingSentMillis()) : OptionalLong.empty());
-    }
-
-    private static boolean isFlagged(ClusterNode node) {
-        return node.has(NodeFlag.PFAIL) || node.has(NodeFlag.FAIL);
     }
 
     private static OptionalLong ago(long micros, long millis) {

@@ -155,6 +155,11 @@ public record ClusterNode(
         return !has(NodeFlag.HANDSHAKE);
     }
 
+    /** Whether it is flagged PFAIL or FAIL. */
+    public boolean isFlagged() {
+        return has(NodeFlag.PFAIL) || has(NodeFlag.FAIL);
+    }
+
     /** Whether it is a known member that counts as alive: neither FAIL, PFAIL, in handshake nor without address. */
     public boolean isUsable() {
         return !has(NodeFlag.FAIL) && !has(NodeFlag.PFAIL) && !has(NodeFlag.HANDSHAKE) && !has(NodeFlag.NOADDR);
