@@ -6,6 +6,7 @@ import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import org.clusterarium.model.lesson.PictureChoice;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -18,6 +19,7 @@ public final class SelectionViewModel {
     private final ObjectProperty<Optional<String>> host = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Set<String>> whatIfHosts = new SimpleObjectProperty<>(Set.of());
     private final ObjectProperty<SlotSet> slots = new SimpleObjectProperty<>(SlotSet.EMPTY);
+    private final ObjectProperty<PictureChoice> picture = new SimpleObjectProperty<>(PictureChoice.DEFAULT);
     private final IntegerProperty slot = new SimpleIntegerProperty(NO_SLOT);
 
     public ObjectProperty<Optional<NodeId>> node() {
@@ -41,5 +43,10 @@ public final class SelectionViewModel {
     /** The hosts whose failure the page <i>What if</i> predicts; empty while that page is hidden. */
     public ObjectProperty<Set<String>> whatIfHosts() {
         return whatIfHosts;
+    }
+
+    /** The layout of the picture, the news that it follows, and the node whose beliefs it shows. */
+    public ObjectProperty<PictureChoice> picture() {
+        return picture;
     }
 }
