@@ -7,6 +7,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Experiment;
+import org.clusterarium.model.lesson.PictureChoice;
 import org.clusterarium.model.watch.NewLab;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
@@ -56,7 +57,8 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
         return pages.stream().flatMap(page -> page.experiment().stream()).anyMatch(own -> own == experiment);
     }
 
-    public record Page(String title, List<Block> blocks) {
+    /** @param picture how the picture shows the lab while this page is open */
+    public record Page(String title, List<Block> blocks, PictureChoice picture) {
         public Page {
             blocks = List.copyOf(blocks);
         }
@@ -69,7 +71,8 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
                                     .filter(block::equals)
                                     .findFirst()
                                     .orElse(block))
-                            .toList());
+                            .toList(),
+                    picture);
         }
 
         /** The experiment of the page; a page has one at most. */

@@ -23,6 +23,7 @@ import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentProblem;
 import org.clusterarium.model.lesson.Mistake;
+import org.clusterarium.model.lesson.PictureChoice;
 import org.clusterarium.model.text.PlainText;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.views.lesson.Lesson.Block;
@@ -59,6 +60,7 @@ public final class LessonReader {
     private static final Pattern CHOICE = Pattern.compile("\\[\\(([ xX])\\)]\\s+(.+)");
     private static final String EXPERIMENT = "experiment";
     private static final String CHALLENGE = "challenge";
+    private static final String PICTURE = "picture";
     private static final List<String> SETTINGS = List.of(
             "minutes",
             "lab",
@@ -79,6 +81,7 @@ public final class LessonReader {
     private final List<Block> blocks = new ArrayList<>();
     private String title = "";
     private String page = "";
+    private PictureChoice picture = PictureChoice.DEFAULT;
     private int settingsLine = 1;
     private final Map<String, Integer> lineOfSetting = new HashMap<>();
 
@@ -115,6 +118,8 @@ public final class LessonReader {
                 blocks.add(new Lesson.ExperimentBlock(
                         Experiment.read(code.getLiteral(), line(code) + 1), code.getLiteral()));
             case FencedCodeBlock code when CHALLENGE.equals(code.getInfo()) -> blocks.add(goal(code));
+            case FencedCodeBlock code
+            when PICTURE.equals(code.getInfo()) -> picture = PictureChoice.read(code.getLiteral(), line(code) + 1);
             case Paragraph paragraph
             when CHOICE.matcher(lines.get(line(paragraph) - 1)).find() -> blocks.add(question(paragraph));
             default -> {
@@ -186,11 +191,12 @@ public final class LessonReader {
 
     private void endPage() {
         if (!page.isEmpty()) {
-            pages.add(new Page(page, blocks));
-        } else if (!blocks.isEmpty()) {
+            pages.add(new Page(page, blocks, picture));
+        } else if (!blocks.isEmpty() || !picture.equals(PictureChoice.DEFAULT)) {
             throw new ExperimentProblem(settingsLine, Mistake.NO_HEADING);
         }
         blocks.clear();
+        picture = PictureChoice.DEFAULT;
     }
 
     private Lesson lesson() {

@@ -29,6 +29,7 @@ import org.clusterarium.views.investigate.InvestigationView;
 import org.clusterarium.views.key.KeySearchViewModel;
 import org.clusterarium.views.keyspace.KeySpaceViewModel;
 import org.clusterarium.views.lesson.ExperimentViewModel;
+import org.clusterarium.views.lesson.LessonPicture;
 import org.clusterarium.views.lesson.LessonViewModel;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.ReplyLatencies;
@@ -108,6 +109,7 @@ public final class WindowViewModel {
         moment.slowsElections().bind(appearance.reduceMotion().not());
         experiment = new ExperimentViewModel(moment, labs, windowThread);
         lesson = new LessonViewModel(moment, labs, windowThread);
+        LessonPicture.bind(lesson, selection.picture());
         // a lesson takes the place of the column
         lesson.isBeside().subscribe(isBeside -> navigation.column().set(!isBeside));
         List.of(lesson.isBeside(), moment.deployment())

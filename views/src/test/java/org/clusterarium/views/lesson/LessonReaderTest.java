@@ -92,6 +92,9 @@ class LessonReaderTest {
         assertThat(chinese.pages())
                 .extracting(Page::experiment)
                 .isEqualTo(english.pages().stream().map(Page::experiment).toList());
+        assertThat(chinese.pages())
+                .extracting(Page::picture)
+                .isEqualTo(english.pages().stream().map(Page::picture).toList());
         assertThat(rightAnswers(chinese)).isEqualTo(rightAnswers(english));
         assertThat(goals(chinese)).isEqualTo(goals(english));
         assertThat(LessonCatalog.Chapter.CHALLENGES.ids().contains(id) ? goals(english) : rightAnswers(english))
