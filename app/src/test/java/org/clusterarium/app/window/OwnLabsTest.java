@@ -38,7 +38,7 @@ class OwnLabsTest {
             Await.until("the lab is shown", this::isShown);
             assertThat(window.deployments().getFirst().name()).isEqualTo("one master, one Sentinel");
             window.switchLanguage();
-            assertThat(window.deployments().getFirst().name()).isEqualTo("1 个主节点，1 个 Sentinel");
+            assertThat(window.deployments().getFirst().name()).isEqualTo("1 个主节点，1 个哨兵");
         }
     }
 
@@ -67,7 +67,7 @@ class OwnLabsTest {
                     labs.simulations().copy(original).toCompletableFuture().join();
             assertThat(copy.name()).isEqualTo("Copy of seed 7: one master, one Sentinel");
             window.switchLanguage();
-            assertThat(original.name()).contains("1 个主节点，1 个 Sentinel");
+            assertThat(original.name()).contains("1 个主节点，1 个哨兵");
             assertThat(copy.name()).contains(original.name()).doesNotContain("Copy of");
         }
     }

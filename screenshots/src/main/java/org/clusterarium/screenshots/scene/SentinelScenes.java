@@ -49,7 +49,7 @@ public final class SentinelScenes {
     }
 
     private static String name(Locale language) {
-        return language.equals(Locale.ENGLISH) ? "master and Sentinels" : "主节点与 Sentinel";
+        return language.equals(Locale.ENGLISH) ? "master and Sentinels" : "主节点与哨兵";
     }
 
     private static void failOver(VirtualLab lab) {

@@ -3,6 +3,8 @@ package org.clusterarium.views.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.trace.Disruption;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.theme.Token;
@@ -71,6 +73,13 @@ public record Phase(Kind kind, Clients clients, long fromMicros, long toMicros, 
         /** Whether a viewer concludes from this name that clients are served. */
         public boolean looksWell() {
             return whileServed == Token.LINE_STRONG && this != BEFORE || whileServed == Token.OK || this == PROMOTED;
+        }
+
+        /** The key of its name in the bundle {@code Timeline}. SDOWN and ODOWN have other names than a cluster's PFAIL and FAIL. */
+        public String textKey(DeploymentSnapshot deployment) {
+            boolean isJudgedBySentinels = (this == SUSPECTED || this == FAILED)
+                    && !deployment.topology().has(Capability.BUS);
+            return "phase." + name() + (isJudgedBySentinels ? ".sentinels" : "");
         }
 
         boolean isFailoverPhase() {

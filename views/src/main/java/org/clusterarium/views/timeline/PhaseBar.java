@@ -137,7 +137,9 @@ final class PhaseBar {
         boolean hasFailures = phase.kind() == Phase.Kind.BEFORE
                 && earlier.stream().anyMatch(failure -> failure.fromMicros() < storyMicros);
         return messages.get(
-                hasFailures ? "phase.earlierFailures" : "phase." + phase.kind().name());
+                hasFailures
+                        ? "phase.earlierFailures"
+                        : phase.kind().textKey(viewModel.moment().snapshot().get()));
     }
 
     /** A phase's label. The bar is not to scale, so a finished phase also shows its duration if there is room. */

@@ -64,7 +64,7 @@ class MomentWriterTest {
         assertThat(write(new Situation.NoMajority(new Voters(3, 1)), Locale.ENGLISH))
                 .isEqualTo("1 of 3 masters is left to vote. 2 masters must agree, so no replica can be promoted.");
         assertThat(write(new Situation.NoMajority(new Voters(3, 1)), Locale.SIMPLIFIED_CHINESE))
-                .isEqualTo("3 个主节点中有 1 个能参与投票。需要 2 个达成一致，因此无法提升副本。");
+                .isEqualTo("3 个主节点中有 1 个能参与投票。需要 2 个达成一致，因此无法提升从节点。");
     }
 
     @Test

@@ -98,7 +98,7 @@ class KeySpaceViewModelTest {
         page.read(REPLICAS);
         assertThat(new ReasonWords(Locale.SIMPLIFIED_CHINESE, NodeId::shortForm)
                         .of(page.state().get().failure().orElseThrow()))
-                .startsWith("没有副本可以代替 cache-a:7000");
+                .startsWith("没有从节点可以代替 cache-a:7000");
         assertThat(page.state().get().isReading()).isFalse();
         assertThat(page.place())
                 .get()

@@ -23,8 +23,8 @@ class OutlookWordsTest {
         assertThat(verdict(Locale.ENGLISH, "ann", "bob"))
                 .isEqualTo("Would fail over: yes, to ann:6379 or bob:6379, depending on which has the newer data."
                         + " Survives the loss of 1 Sentinel.");
-        assertThat(verdict(Locale.SIMPLIFIED_CHINESE, "ann", "bob")).contains("会，由 ann:6379 或 bob:6379 中当时数据较多的一个接替。");
-        assertThat(verdict(Locale.SIMPLIFIED_CHINESE, "ann")).contains("会，由 ann:6379 接替。");
+        assertThat(verdict(Locale.SIMPLIFIED_CHINESE, "ann", "bob")).contains("能，由 ann:6379 或 bob:6379 中当时数据较多的一个接替。");
+        assertThat(verdict(Locale.SIMPLIFIED_CHINESE, "ann")).contains("能，由 ann:6379 接替。");
     }
 
     @Test

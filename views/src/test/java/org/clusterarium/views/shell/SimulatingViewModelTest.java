@@ -89,7 +89,7 @@ class SimulatingViewModelTest {
 
         SimulatingViewModel.WhatIf chinese = simulating.whatIf(Locale.SIMPLIFIED_CHINESE);
         assertThat(chinese.losses().lost()).containsExactly("host02");
-        assertThat(chinese.losses().outlook().get().orElseThrow().headline()).contains("个槽");
+        assertThat(chinese.losses().outlook().get().orElseThrow().headline()).contains("个哈希槽");
         assertThat(chinese.losses().requiresFullCoverage()).isFalse();
         assertThat(chinese.losses().showsHostDamage().get()).isTrue();
         assertThat(chinese.durations().timeoutMillis().get()).isEqualTo(2_000);

@@ -3,16 +3,21 @@ package org.clusterarium.views.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
+import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.timeline.Phase.Kind;
+import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 
 class PhaseTest {
@@ -271,5 +276,17 @@ class PhaseTest {
                 600);
 
         assertThat(scale.width(1)).isGreaterThan(scale.width(0));
+    }
+
+    @Test
+    void sentinelsHaveTheirOwnTermsForAFailure() {
+        Messages chinese = Messages.of(Phase.class, "Timeline", Locale.SIMPLIFIED_CHINESE);
+        DeploymentSnapshot cluster = failover.snapshotAt(SampleDeployment.END);
+        DeploymentSnapshot watched = cluster.with(
+                new ClusterTopology(Shape.REPLICATION, cluster.topology().nodes()));
+
+        assertThat(chinese.get(Kind.SUSPECTED.textKey(cluster))).isEqualTo("疑似下线");
+        assertThat(chinese.get(Kind.SUSPECTED.textKey(watched))).isEqualTo("主观下线");
+        assertThat(chinese.get(Kind.FAILED.textKey(watched))).isEqualTo("客观下线");
     }
 }

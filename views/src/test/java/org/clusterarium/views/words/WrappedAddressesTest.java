@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class WrappedAddressesTest {
     @Test
     void noLineEndsBetweenAHostAndItsPort() {
-        String text = "01:7000 已返回，成为 02:7001 的副本";
+        String text = "01:7000 已返回，成为 02:7001 的从节点";
         assertThat(lineEndsAfterColon(text)).as("the platform would").isTrue();
         assertThat(lineEndsAfterColon(WrappedAddresses.unbroken(text))).isFalse();
         assertThat(WrappedAddresses.unbroken("FAIL: 2 masters agree")).isEqualTo("FAIL: 2 masters agree");

@@ -124,7 +124,7 @@ final class PageWords {
 
     private String name(Phase phase) {
         return Messages.of(Phase.class, "Timeline", language)
-                .get("phase." + phase.kind().name());
+                .get(phase.kind().textKey(lab.deployment().latest()));
     }
 
     /** The bar of the timeline, with the place of the moment. */
