@@ -155,7 +155,7 @@ class LessonPageTest {
 
         assertThat(Files.readString(folder.resolve("index.html")))
                 .containsSubsequence(
-                        "Build and change a cluster",
+                        "The course in 90 minutes",
                         "<svg",
                         ">host01<",
                         "grow-and-shrink.html#en",

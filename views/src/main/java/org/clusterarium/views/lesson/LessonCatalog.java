@@ -17,18 +17,26 @@ import org.clusterarium.views.words.Messages;
 public final class LessonCatalog {
     /** Lessons that belong together, in the order in which a course would take them. */
     public enum Chapter {
-        FAILOVER(
+        /** From the first slot to Sentinel. Its lessons are numbered. */
+        COURSE(
+                "one-command",
+                "key-to-slot",
+                "by-hand",
+                "how-news-spreads",
+                "inside-a-message",
+                "why-16384-slots",
+                "restart-everything",
                 "a-host-dies",
-                "how-long",
-                "who-is-right",
-                "false-alarm",
-                "why-three-hosts",
-                "one-gap",
-                "which-replica",
-                "far-away"),
+                "partial-and-full-sync",
+                "password-later",
+                "grow-and-shrink",
+                "moved-and-ask",
+                "sentinels-meet",
+                "ask-the-sentinels"),
+        FAILOVER("how-long", "who-is-right", "false-alarm", "why-three-hosts", "one-gap", "which-replica", "far-away"),
         DATA("came-back-empty", "full-disk", "split-brain"),
-        SENTINEL("ask-the-sentinels", "sentinels-vote", "one-sentinel-left"),
-        BUILDING("one-command", "by-hand", "restart-everything", "password-later", "grow-and-shrink", "moved-and-ask"),
+        SENTINEL("sentinels-vote", "one-sentinel-left"),
+
         CHALLENGES(
                 "lose-a-write",
                 "stop-the-cluster",
@@ -67,7 +75,7 @@ public final class LessonCatalog {
     /** A lesson in English or Simplified Chinese. */
     public static Lesson lesson(String id, Locale language) {
         String suffix = language.getLanguage().equals(Locale.CHINESE.getLanguage()) ? "_zh_CN.md" : ".md";
-        return CACHE.computeIfAbsent(id + suffix, LessonCatalog::read);
+        return CACHE.computeIfAbsent(id + suffix, name -> numbered(id, read(name)));
     }
 
     /** The lesson that a course takes next; empty after the last one, and after a lesson from elsewhere. */
@@ -87,6 +95,13 @@ public final class LessonCatalog {
                         || lesson(id, Locale.SIMPLIFIED_CHINESE).equals(given))
                 .findFirst()
                 .map(id -> lesson(id, language));
+    }
+
+    private static Lesson numbered(String id, Lesson lesson) {
+        int number = Chapter.COURSE.ids().indexOf(id) + 1;
+        return number == 0
+                ? lesson
+                : new Lesson(number + ". " + lesson.title(), lesson.minutes(), lesson.lab(), lesson.pages());
     }
 
     private static Lesson read(String name) {

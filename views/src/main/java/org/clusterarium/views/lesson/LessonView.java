@@ -268,15 +268,7 @@ public final class LessonView extends VBox {
             box.getChildren().add(waiting(experiment, run.get()));
         }
         List<ExperimentRun.Typed> typed = run.map(ExperimentRun::typed).orElse(List.of());
-        List<String> commands = viewModel.commands(experiment);
-        for (int i = 0; i < commands.size(); i++) {
-            box.getChildren()
-                    .add(
-                            i < typed.size()
-                                    ? TypedView.line(
-                                            typed.get(i).line(), typed.get(i).output())
-                                    : TypedView.line(commands.get(i), ""));
-        }
+        box.getChildren().addAll(TypedView.lines(typed, viewModel.commands(experiment)));
         run.map(begun -> new ExperimentWords(texts.locale()).faults(experiment, begun))
                 .filter(done -> !done.isEmpty())
                 .ifPresent(done -> box.getChildren().add(line(done)));

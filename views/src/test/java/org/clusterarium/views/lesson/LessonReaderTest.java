@@ -14,6 +14,7 @@ import org.clusterarium.views.lesson.Lesson.Page;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LessonReaderTest {
     private static final List<String> IDS = LessonCatalog.IDS;
@@ -99,6 +100,20 @@ class LessonReaderTest {
         assertThat(goals(chinese)).isEqualTo(goals(english));
         assertThat(LessonCatalog.Chapter.CHALLENGES.ids().contains(id) ? goals(english) : rightAnswers(english))
                 .isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh-CN"})
+    void theCourseComesFirstIsNumberedAndTakesNinetyMinutes(String language) {
+        List<String> ids = LessonCatalog.Chapter.COURSE.ids();
+        List<Lesson> course = ids.stream()
+                .map(id -> LessonCatalog.lesson(id, Locale.forLanguageTag(language)))
+                .toList();
+
+        assertThat(IDS).startsWith(ids.toArray(String[]::new)).doesNotHaveDuplicates();
+        assertThat(course)
+                .allSatisfy(lesson -> assertThat(lesson.title()).startsWith(course.indexOf(lesson) + 1 + ". "));
+        assertThat(course.stream().mapToInt(Lesson::minutes).sum()).isEqualTo(90);
     }
 
     private static List<Lesson.Block> goals(Lesson lesson) {

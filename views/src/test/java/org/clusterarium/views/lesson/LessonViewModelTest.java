@@ -76,7 +76,7 @@ class LessonViewModelTest {
     @Test
     void theLabComesAndGoesWithTheLesson() {
         lesson.open(given());
-        assertThat(asked).containsExactly(given().lab().withTitle("A host dies"));
+        assertThat(asked).containsExactly(given().lab().withTitle("8. A host dies"));
         assertThat(lesson.isReady()).isFalse();
 
         moment.deployment().set(Optional.of(sample));
@@ -269,7 +269,8 @@ class LessonViewModelTest {
 
         lesson.goForward();
 
-        assertThat(lesson.lesson().get()).contains(LessonCatalog.lesson("how-long", Locale.SIMPLIFIED_CHINESE));
+        assertThat(lesson.lesson().get())
+                .contains(LessonCatalog.lesson("partial-and-full-sync", Locale.SIMPLIFIED_CHINESE));
     }
 
     @Test
@@ -347,7 +348,10 @@ class LessonViewModelTest {
 
         String html = lesson.handout(texts, new byte[] {1, 2, 3}).orElseThrow();
         assertThat(html)
-                .contains("<h1>A host dies</h1>", "<h2>Why it takes some seconds</h2>", "<strong>node timeout</strong>")
+                .contains(
+                        "<h1>8. A host dies</h1>",
+                        "<h2>Why it takes some seconds</h2>",
+                        "<strong>node timeout</strong>")
                 .contains("✓ For some seconds", "What happened", "data:image/png;base64,AQID")
                 .doesNotContain("kill host02");
     }
