@@ -72,6 +72,16 @@ final class Backlog {
         return offset >= firstOffset && offset <= firstOffset + length;
     }
 
+    /** A backlog of another size with the newest bytes of this one; this one if it has that size. */
+    Backlog resized(int wanted) {
+        if (wanted == size) {
+            return this;
+        }
+        Backlog resized = new Backlog(wanted, firstOffset);
+        resized.append(from(firstOffset), 0, length);
+        return resized;
+    }
+
     private void grow(int more) {
         if (length + more <= ring.length || ring.length == size) {
             return;

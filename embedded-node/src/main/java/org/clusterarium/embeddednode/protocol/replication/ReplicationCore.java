@@ -140,6 +140,8 @@ public final class ReplicationCore implements ReplicationService {
     public void handle(Input input) {
         if (input instanceof Input.Tick) {
             start();
+            history.resizeBacklog(
+                    node.config().get(Directives.REPL_BACKLOG_SIZE).intValue());
             follower.tick();
             replicas.tick(!isReplica());
             waiting.check();

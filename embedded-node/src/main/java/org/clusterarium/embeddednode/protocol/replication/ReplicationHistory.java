@@ -55,6 +55,13 @@ final class ReplicationHistory {
         backlog = new Backlog(size, offset + 1);
     }
 
+    /** Follows a {@code CONFIG SET repl-backlog-size}. */
+    void resizeBacklog(int size) {
+        if (backlog != null) {
+            backlog = backlog.resized(size);
+        }
+    }
+
     void dropBacklog() {
         backlog = null;
     }

@@ -42,4 +42,17 @@ class BacklogTest {
         assertThat(backlog.covers(126)).isTrue();
         assertThat(backlog.covers(127)).isFalse();
     }
+
+    @Test
+    void anotherSizeKeepsTheNewestBytes() {
+        Backlog backlog = new Backlog(4, 101);
+        backlog.append(new byte[] {1, 2, 3, 4, 5}, 0, 5);
+
+        Backlog smaller = backlog.resized(2);
+        assertThat(smaller.firstOffset()).isEqualTo(104);
+        assertThat(smaller.from(104)).containsExactly(4, 5);
+        Backlog larger = backlog.resized(8);
+        larger.append(new byte[] {6}, 0, 1);
+        assertThat(larger.from(102)).containsExactly(2, 3, 4, 5, 6);
+    }
 }
