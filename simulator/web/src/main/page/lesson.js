@@ -261,7 +261,7 @@ class Course {
     }
     JSON.parse(simulator.commands(block.experiment)).forEach((line, index) => {
       const typed = state && state.typed[index];
-      element('pre', '', box, '$ ' + (typed ? typed.line + '\n' + typed.output : line));
+      element('pre', '', box, typed ? typed.line + '\n' + typed.output : line);
     });
     if (news.length) {
       const outcome = element('div', state.problem ? 'notice' : 'outcome', box);

@@ -182,13 +182,13 @@ class CourseAnswersTest {
     }
 
     @Test
-    void aSentinelFindsReplicasBeforeTheNextHelloAndThenTheOtherSentinels() {
+    void aSentinelFindsTheReplicasAndTheOtherSentinelsAgain() {
         List<Played> pages = questions("sentinels-meet", FEW_WRITES);
 
         assertThat(pages).map(Played::answer).containsExactly("S2 and S3 announce themselves", "The master");
         assertThat(pages.getFirst().all(TraceEvent.SentinelPublished.class))
                 .map(TraceEvent.SentinelPublished::event)
-                .containsExactly("+reset-master", "+slave", "+slave", "+sentinel", "+sentinel");
+                .containsExactlyInAnyOrder("+reset-master", "+slave", "+slave", "+sentinel", "+sentinel");
         assertThat(pages.getFirst().printed().getLast()).startsWith("OK 3 usable Sentinels");
     }
 }

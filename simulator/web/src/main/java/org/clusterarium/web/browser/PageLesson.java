@@ -20,6 +20,7 @@ import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.simulator.virtual.VirtualTerminal;
 import org.clusterarium.views.lesson.ChallengeWords;
 import org.clusterarium.views.lesson.ExperimentWords;
+import org.clusterarium.views.lesson.TerminalText;
 import org.clusterarium.views.words.NodeNames;
 
 /** The experiments and challenges of a lesson, carried out and judged by the same code as in the window. Results are JSON. */
@@ -62,10 +63,13 @@ final class PageLesson {
         json.name("outcome").begin('[');
         result.filter(any -> disturbs).map(words::outcome).orElse(List.of()).forEach(json::value);
         json.end(']').name("typed").begin('[');
-        for (ExperimentRun.Typed typed : one.run().typed()) {
+        List<ExperimentRun.Typed> typed = one.run().typed();
+        List<String> commands = TerminalText.commands(
+                typed.stream().map(ExperimentRun.Typed::line).toList());
+        for (int i = 0; i < typed.size(); i++) {
             json.begin('{')
-                    .put("line", typed.line())
-                    .put("output", typed.output())
+                    .put("line", commands.get(i))
+                    .put("output", TerminalText.output(typed.get(i).output()))
                     .end('}');
         }
         return json.end(']').end('}').toString();
@@ -73,12 +77,14 @@ final class PageLesson {
 
     /** The commands of an experiment with the addresses of the lab. */
     String commands(String text) {
-        JsonText json = new JsonText().begin('[');
+        List<String> lines = new ArrayList<>();
         for (Experiment.Step step : Experiment.read(text, 1).steps()) {
             if (step instanceof Experiment.Type typed) {
-                json.value(NodeReferences.preview(typed.line(), lab.deployment(), Optional.empty()));
+                lines.add(NodeReferences.preview(typed.line(), lab.deployment(), Optional.empty()));
             }
         }
+        JsonText json = new JsonText().begin('[');
+        TerminalText.commands(lines).forEach(json::value);
         return json.end(']').toString();
     }
 
