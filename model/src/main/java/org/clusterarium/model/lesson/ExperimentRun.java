@@ -32,7 +32,7 @@ public final class ExperimentRun {
     private final Experiment experiment;
     private final Supplier<List<LabNode>> nodes;
     private final long startMicros;
-    private final ProbeReport probeAtStart;
+    private final long refusedBefore;
     private final long lostAtStart;
     private final Map<Integer, Fault> injected = new TreeMap<>();
     private int next;
@@ -59,7 +59,7 @@ public final class ExperimentRun {
      *
      * @param outageMicros longest time in which some slot accepted no writes; 0 if there was no outage
      * @param isDown whether some slot still refused writes at the end
-     * @param refused writes since the beginning
+     * @param refused writes since the beginning of the experiment, or of an outage that had begun earlier
      * @param lost acknowledged writes that were lost since the beginning; empty while that is unknown
      * @param allSlotsMicros longest time in which no slot accepted writes; outside a cluster, the whole outage
      * @param isClusterDown whether every node of a cluster refused all commands at the end
@@ -88,16 +88,25 @@ public final class ExperimentRun {
 
     /**
      * @param nodes supplies the lab's current nodes
-     * @param past the lab's timeline; the writes that it already shows as refused or lost do not count
+     * @param past the lab's timeline; writes that it shows as lost, or as refused in an outage that is over, do not count
      */
     public ExperimentRun(Experiment experiment, Supplier<List<LabNode>> nodes, Timeline past, long nowMicros) {
         this.experiment = experiment;
         this.nodes = nodes;
         this.startMicros = nowMicros;
-        this.probeAtStart = past.snapshotAt(nowMicros).probe();
+        refusedBefore = refusedBeforeOutage(past, nowMicros);
         lostAtStart = lastShownLoss(past, nowMicros);
         lastActionMicros = nowMicros;
         stepStartMicros = nowMicros;
+    }
+
+    /** An outage that lasts at the start counts with its whole length, so its refused writes must count too. */
+    private static long refusedBeforeOutage(Timeline past, long nowMicros) {
+        long fromMicros = past.snapshotAt(nowMicros).probe().outages().stream()
+                .filter(outage -> outage.toMicros().isEmpty())
+                .mapToLong(ProbeReport.Outage::fromMicros)
+                .reduce(nowMicros, Math::min);
+        return past.snapshotAt(fromMicros).probe().refused();
     }
 
     /** A broken lab shows no count. So a loss belongs to the experiment that heals the lab, even if the probe noticed it earlier. */
@@ -309,7 +318,7 @@ public final class ExperimentRun {
         return new Result(
                 longest,
                 probe.isDown(),
-                probe.refused() - probeAtStart.refused(),
+                probe.refused() - refusedBefore,
                 lost,
                 probe.longestOutageOfAllSlots(startMicros, until),
                 end.filter(End::isClusterDown).isPresent());

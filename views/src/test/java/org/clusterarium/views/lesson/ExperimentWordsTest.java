@@ -22,15 +22,17 @@ class ExperimentWordsTest {
     private final ExperimentWords words = new ExperimentWords(Locale.ENGLISH);
 
     private DeploymentSnapshot afterLosing(long writes, ProbeReport.Outage... outages) {
+        return snapshot(NOW, new ProbeReport(9_000, 0, OptionalLong.of(writes), List.of(outages)));
+    }
+
+    private DeploymentSnapshot afterRefusing(long micros, long writes, ProbeReport.Outage... outages) {
+        return snapshot(micros, new ProbeReport(9_000, writes, OptionalLong.empty(), List.of(outages)));
+    }
+
+    private DeploymentSnapshot snapshot(long micros, ProbeReport probe) {
         DeploymentSnapshot calm = lab.timeline().snapshotAt(NOW);
         return new DeploymentSnapshot(
-                NOW,
-                calm.topology(),
-                calm.hosts(),
-                calm.nodes(),
-                calm.health(),
-                new ProbeReport(9_000, 0, OptionalLong.of(writes), List.of(outages)),
-                calm.views());
+                micros, calm.topology(), calm.hosts(), calm.nodes(), calm.health(), probe, calm.views());
     }
 
     private ExperimentRun healingAfter(DeploymentSnapshot... snapshots) {
@@ -56,6 +58,18 @@ class ExperimentWordsTest {
         ExperimentRun run = healingAfter(afterLosing(1_035), broken);
 
         assertThat(run.result(afterLosing(1_040), NOW).lost()).hasValue(5);
+    }
+
+    @Test
+    void theLengthOfAnOutageAndItsRefusedWritesCoverTheSamePeriod() {
+        long began = NOW - 30_000_000;
+        ProbeReport.Outage lasting = new ProbeReport.Outage(new SlotRange(0, 99), began, OptionalLong.empty());
+        ExperimentRun run = healingAfter(afterRefusing(began, 500), afterRefusing(NOW, 30_500, lasting));
+
+        long end = NOW + 2_000_000;
+        ProbeReport.Outage over = new ProbeReport.Outage(lasting.slots(), began, OptionalLong.of(end));
+        assertThat(words.outcome(run.result(afterRefusing(end, 32_500, over), end)))
+                .contains("Writes to some slots stopped for 32.0 s.", "32,000 writes were refused.");
     }
 
     @Test
