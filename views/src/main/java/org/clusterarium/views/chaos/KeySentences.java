@@ -54,7 +54,7 @@ final class KeySentences {
                         .isPresent());
     }
 
-    private MomentSentence lost(KeyTrail trail, KeyTrail.Loss loss, DeploymentSnapshot shown, NodeNames names) {
+    MomentSentence lost(KeyTrail trail, KeyTrail.Loss loss, DeploymentSnapshot shown, NodeNames names) {
         KeyTrail.Write write = trail.write().orElseThrow();
         NodeId former = write.acknowledgedBy();
         boolean isKept = trail.holders().contains(former) && shown.answers(former);

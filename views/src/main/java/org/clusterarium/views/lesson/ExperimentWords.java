@@ -35,12 +35,9 @@ public final class ExperimentWords {
     public List<String> outcome(ExperimentRun.Result result) {
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.get("happened"));
-        if (result.outageMicros() >= SHORTEST_OUTAGE_MICROS) {
-            sentences.add(texts.get(outageKey(result), quantities.roughSeconds(result.outageMicros())));
-            if (!result.affectsAllSlots() && result.allSlotsMicros() >= SHORTEST_TOTAL_OUTAGE_MICROS) {
-                sentences.add(texts.get("outage.meanwhile", quantities.roughSeconds(result.allSlotsMicros())));
-            }
-        } else if (result.refused() == 0) {
+        List<String> outage = outage(result);
+        sentences.addAll(outage);
+        if (outage.isEmpty() && result.refused() == 0) {
             sentences.add(texts.get("outage.none"));
         }
         if (result.refused() > 0) {
@@ -50,6 +47,17 @@ public final class ExperimentWords {
                 .ifPresent(lost -> sentences.add(
                         lost == 0 ? texts.get("lost.none") : texts.get("lost", quantities.count(lost), lost)));
         return sentences;
+    }
+
+    /** Says for how long writes stopped; empty if they did not, or only for an instant. */
+    public List<String> outage(ExperimentRun.Result result) {
+        if (result.outageMicros() < SHORTEST_OUTAGE_MICROS) {
+            return List.of();
+        }
+        String length = texts.get(outageKey(result), quantities.roughSeconds(result.outageMicros()));
+        return !result.affectsAllSlots() && result.allSlotsMicros() >= SHORTEST_TOTAL_OUTAGE_MICROS
+                ? List.of(length, texts.get("outage.meanwhile", quantities.roughSeconds(result.allSlotsMicros())))
+                : List.of(length);
     }
 
     /**

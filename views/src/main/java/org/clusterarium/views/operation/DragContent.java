@@ -1,5 +1,9 @@
 package org.clusterarium.views.operation;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -13,4 +17,16 @@ public sealed interface DragContent {
 
     /** A node, to be dropped on the master that it shall follow. */
     record Node(NodeId id) implements DragContent {}
+
+    /** Why nothing can be dropped on a node; empty for a master that answers. */
+    static Optional<DragViewModel.Refusal> refusalBy(NodeId target, DeploymentSnapshot snapshot) {
+        Optional<ClusterNode> master = snapshot.topology().node(target).filter(ClusterNode::isMaster);
+        if (master.isEmpty()) {
+            return Optional.of(DragViewModel.Refusal.NOT_A_MASTER);
+        }
+        // the other nodes flag a dead master only after the node timeout
+        boolean isSilent = Stream.ofNullable(snapshot.nodes().get(target)).anyMatch(status -> !status.reachable());
+        return Optional.of(DragViewModel.Refusal.NOT_REACHABLE)
+                .filter(any -> isSilent || !master.get().isUsable());
+    }
 }

@@ -2,7 +2,6 @@ package org.clusterarium.views.operation;
 
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.topology.ClusterNode;
@@ -141,22 +140,17 @@ public final class DragViewModel {
 
     private Optional<Refusal> refusal(DragContent dragged, NodeId target) {
         ClusterTopology topology = moment.snapshot().get().topology();
-        Optional<ClusterNode> master = topology.node(target);
         if (dragged instanceof DragContent.Node node && node.id().equals(target)) {
             return Optional.of(Refusal.SAME_NODE);
         }
-        if (master.filter(ClusterNode::isMaster).isEmpty()) {
-            return Optional.of(Refusal.NOT_A_MASTER);
-        }
-        // the other nodes flag a dead master only after the node timeout
-        boolean isSilent =
-                Stream.ofNullable(moment.snapshot().get().nodes().get(target)).anyMatch(status -> !status.reachable());
-        if (isSilent || master.filter(ClusterNode::isUsable).isEmpty()) {
-            return Optional.of(Refusal.NOT_REACHABLE);
+        Optional<Refusal> ofTarget =
+                DragContent.refusalBy(target, moment.snapshot().get());
+        if (ofTarget.isPresent()) {
+            return ofTarget;
         }
         return switch (dragged) {
             case DragContent.Slots slots ->
-                slots.slots().minus(master.get().slots()).isEmpty() && !isStaged(slots.slots())
+                slots.slots().minus(topology.slotsOf(target)).isEmpty() && !isStaged(slots.slots())
                         ? Optional.of(Refusal.THERE_ALREADY)
                         : Optional.empty();
             case DragContent.Share share ->

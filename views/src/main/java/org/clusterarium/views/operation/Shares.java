@@ -14,14 +14,14 @@ import org.clusterarium.model.topology.SlotSet;
  *
  * @param planned moves that count as done
  */
-record Shares(ClusterTopology topology, List<SlotMove> planned) {
+public record Shares(ClusterTopology topology, List<SlotMove> planned) {
     /** Two masters count as balanced if moving no more than 1/20 of the source's slots would make them equal. */
     private static final int TOLERANCE_DIVISOR = 20;
 
     private static final int DEFAULT_SHARE_DIVISOR = 4;
 
     /** Picks as many slots as balance both masters. If they are balanced already, or there is no target, it picks a quarter of the source's slots. */
-    SlotSet even(NodeId source, Optional<NodeId> target) {
+    public SlotSet even(NodeId source, Optional<NodeId> target) {
         SlotSet own = left(source);
         SlotSet others = target.map(this::slotsAfterPlan).orElse(own);
         int toBalance = (own.size() - others.size()) / 2;

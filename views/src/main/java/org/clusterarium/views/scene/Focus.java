@@ -64,6 +64,12 @@ public record Focus(
                 selected, hovered, host, whatIfHosts, slots, slot, zoomed, plan, waiting, true, heat, reducesMotion);
     }
 
+    /** Returns a copy in which these slots are selected. */
+    public Focus withSlots(SlotSet chosen) {
+        return new Focus(
+                selected, hovered, host, whatIfHosts, chosen, slot, zoomed, plan, waiting, byHost, heat, reducesMotion);
+    }
+
     /** The moves to come: those that wait, then those of the plan. The plan cannot have the slots that the operation under way takes first. */
     List<SlotMove> planned(Moment moment) {
         SlotSet taken = SlotSet.union(

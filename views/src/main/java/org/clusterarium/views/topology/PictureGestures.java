@@ -1,11 +1,10 @@
 package org.clusterarium.views.topology;
 
 import java.util.Optional;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.operation.DragContent;
-import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.scene.Actor;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.SlotBar;
@@ -14,7 +13,7 @@ import org.clusterarium.views.scene.SlotBar;
  * The mouse gestures in the picture. A drag along the bar selects slots. A drag from the bar, a ribbon or a master picks up slots, and one from a replica picks up
  * that replica. Points are in the pixels of the scene. Needs no UI toolkit.
  */
-final class PictureGestures {
+public final class PictureGestures {
     /** A shorter movement counts as a click. */
     private static final double MIN_DRAG = 6;
 
@@ -32,8 +31,19 @@ final class PictureGestures {
         CARRIES
     }
 
-    private final SelectionViewModel selection;
-    private final DragViewModel drag;
+    /** What the gestures act on, in the window or in a web page. */
+    public interface Hand {
+        SlotSet selected();
+
+        void select(SlotSet slots);
+
+        void pickUp(DragContent content);
+
+        /** What was picked up is over a node, or over none. */
+        void over(Optional<NodeId> target);
+    }
+
+    private final Hand hand;
     private Phase phase = Phase.NONE;
     private double fromX;
     private double fromY;
@@ -49,21 +59,20 @@ final class PictureGestures {
     private SlotSet rangeBeforeTurn = SlotSet.EMPTY;
     private SlotSet previousSelection = SlotSet.EMPTY;
 
-    PictureGestures(SelectionViewModel selection, DragViewModel drag) {
-        this.selection = selection;
-        this.drag = drag;
+    public PictureGestures(Hand hand) {
+        this.hand = hand;
     }
 
     /** @param adds whether a new range joins the slots that are selected */
-    void press(LiveScene scene, double x, double y, boolean adds) {
+    public void press(LiveScene scene, double x, double y, boolean adds) {
         fromX = x;
         fromY = y;
         lastAlongX = x;
         lastAlongY = y;
         phase = Phase.PRESSED;
-        rangeBeforeTurn = selection.slots().get();
+        rangeBeforeTurn = hand.selected();
         anchorSlot = scene.slotAt(x, y);
-        previousSelection = adds ? selection.slots().get() : SlotSet.EMPTY;
+        previousSelection = adds ? hand.selected() : SlotSet.EMPTY;
         if (anchorSlot >= 0) {
             scene.bar().ifPresent(bar -> takeHandle(bar, x));
         }
@@ -72,20 +81,20 @@ final class PictureGestures {
 
     /** If the press is on an end of a selected range, starts to resize that range. Its other end stays fixed. */
     private void takeHandle(SlotBar bar, double x) {
-        for (SlotRange range : selection.slots().get().ranges()) {
+        for (SlotRange range : hand.selected().ranges()) {
             double left = bar.x(range.first());
             double right = bar.x(range.last() + 1);
             boolean isLeft = Math.abs(left - x) <= HANDLE_REACH;
             if (right - left > 3 * HANDLE_REACH && (isLeft || Math.abs(right - x) <= HANDLE_REACH)) {
                 anchorSlot = isLeft ? range.last() : range.first();
-                previousSelection = selection.slots().get().minus(SlotSet.of(range));
+                previousSelection = hand.selected().minus(SlotSet.of(range));
                 phase = Phase.SELECTS;
             }
         }
     }
 
     /** The pointer has moved with its button down. */
-    void move(LiveScene scene, double x, double y) {
+    public void move(LiveScene scene, double x, double y) {
         boolean isBelowBar =
                 scene.bar().filter(bar -> y <= bar.box().bottom() + BELOW_BAR).isEmpty();
         if (phase == Phase.PRESSED && Math.hypot(x - fromX, y - fromY) >= MIN_DRAG) {
@@ -99,7 +108,7 @@ final class PictureGestures {
             select(scene.bar().map(bar -> bar.slotAt(x)).orElse(anchorSlot), x, y, isBelowBar);
         }
         if (phase == Phase.CARRIES) {
-            drag.over(scene.targetAt(x, y));
+            hand.over(scene.targetAt(x, y));
         }
     }
 
@@ -112,7 +121,7 @@ final class PictureGestures {
             lastAlongY = y;
             rangeBeforeTurn = slots;
         }
-        selection.slots().set(hasLeftBar ? rangeBeforeTurn : slots);
+        hand.select(hasLeftBar ? rangeBeforeTurn : slots);
         if (hasLeftBar) {
             carry(Optional.of(new DragContent.Slots(rangeBeforeTurn)));
         }
@@ -123,17 +132,17 @@ final class PictureGestures {
     }
 
     /** The button is up again. The window drops the carried slots or node, also outside the picture. */
-    void release() {
+    public void release() {
         phase = Phase.NONE;
     }
 
     private void carry(Optional<DragContent> content) {
         phase = content.isPresent() ? Phase.CARRIES : Phase.NONE;
-        content.ifPresent(drag::begin);
+        content.ifPresent(hand::pickUp);
     }
 
     private Optional<DragContent> pickedUp(LiveScene scene) {
-        SlotSet selected = selection.slots().get();
+        SlotSet selected = hand.selected();
         return scene.nodeAt(fromX, fromY)
                 .flatMap(scene::actor)
                 .filter(actor -> actor.kind() != Actor.Kind.SENTINEL)

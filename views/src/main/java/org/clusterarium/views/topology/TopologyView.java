@@ -160,7 +160,7 @@ public final class TopologyView extends VBox implements FrameView {
     /** Lets slots and replicas be dragged onto masters, from the picture and from other views. */
     public void setDrag(DragViewModel model) {
         drag = Optional.of(model);
-        PictureGestures gestures = new PictureGestures(viewModel.selection(), model);
+        PictureGestures gestures = new PictureGestures(new WindowHand(viewModel.selection(), model));
         canvas.addEventHandler(MouseEvent.MOUSE_PRESSED, event -> {
             Point2D at = trackPointer(event);
             if (event.getButton() == MouseButton.PRIMARY) {

@@ -34,7 +34,7 @@ class PictureGesturesTest {
     private final MomentViewModel moment = new MomentViewModel();
     private final SelectionViewModel selection = new SelectionViewModel();
     private final OperationsViewModel operations = new OperationsViewModel(moment, selection, Runnable::run);
-    private final PictureGestures hand = new PictureGestures(selection, operations.drag());
+    private final PictureGestures hand = new PictureGestures(new WindowHand(selection, operations.drag()));
     private final LiveScene scene;
 
     PictureGesturesTest() {
