@@ -32,6 +32,11 @@ public sealed interface Fault {
         return Optional.empty();
     }
 
+    /** Whether the fault ends processes, by a kill or by a power cut. */
+    default boolean endsProcesses() {
+        return this instanceof OfProcesses processes && processes.change() == Change.KILL;
+    }
+
     /** Whether the fault affects this node directly, not only through other nodes. */
     boolean isFor(String host, NodeId node);
 
@@ -186,11 +191,22 @@ public sealed interface Fault {
         }
     }
 
-    /** Ends every process of the host at once, as a power cut does. */
+    /** Ends every process of the host at once, as SIGKILL does. The host resets their connections, and refuses new ones. */
     @WireName("KillHost")
     @Line("kill host01")
     @Does(Change.KILL)
     record KillHost(String host) implements OfHost {
+        @Override
+        public Optional<Fault> healedBy() {
+            return Optional.of(new BootHost(host));
+        }
+    }
+
+    /** Cuts the power of a host. Its processes end silently: no connection is closed, reset or refused until the host boots. */
+    @WireName("PowerOffHost")
+    @Line("power off host01")
+    @Does(Change.KILL)
+    record PowerOffHost(String host) implements OfHost {
         @Override
         public Optional<Fault> healedBy() {
             return Optional.of(new BootHost(host));

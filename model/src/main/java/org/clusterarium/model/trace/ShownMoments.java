@@ -138,11 +138,12 @@ public final class ShownMoments {
         List<NodeAddress> killed = new ArrayList<>();
         for (TraceEvent event : timeline.events(micros - NEXT_POLL_MICROS, micros + 1)) {
             if (event instanceof TraceEvent.FaultInjected injected
-                    && injected.fault() instanceof Fault.KillHost(String name)) {
+                    && injected.fault() instanceof Fault.OfHost fault
+                    && fault.endsProcesses()) {
                 poll.sentinels().all().stream()
                         .filter(one -> one.answers() && one.asOfMicros() < event.timeMicros() + ONE_FAULT_MICROS)
                         .map(SentinelReports.SentinelReport::address)
-                        .filter(address -> isOn(name, address, poll))
+                        .filter(address -> isOn(fault.host(), address, poll))
                         .forEach(killed::add);
             }
         }
@@ -182,8 +183,9 @@ public final class ShownMoments {
             case TraceEvent.ProcessChanged it -> it.state() != ProcessState.RUNNING && poll.answers(it.node());
             // a host counts as running until its Sentinel has missed a poll
             case TraceEvent.FaultInjected it ->
-                it.fault() instanceof Fault.KillHost(String name)
-                        && poll.sentinels().answering().stream().anyMatch(address -> isOn(name, address, poll));
+                it.fault() instanceof Fault.OfHost fault
+                        && fault.endsProcesses()
+                        && poll.sentinels().answering().stream().anyMatch(address -> isOn(fault.host(), address, poll));
             case TraceEvent.Answering it ->
                 !it.answers()
                         && poll.sentinels()

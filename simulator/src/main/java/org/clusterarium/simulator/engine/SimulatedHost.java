@@ -10,6 +10,7 @@ public final class SimulatedHost {
     private HostDisk disk = HostDisk.GOOD;
     private String address;
     private long clockAheadMicros;
+    private int powerCuts;
     private final List<SimulatedNode> nodes = new ArrayList<>();
 
     SimulatedHost(String name, String address) {
@@ -30,6 +31,15 @@ public final class SimulatedHost {
     void moveTo(String other) {
         address = other;
         nodes.forEach(SimulatedNode::moved);
+    }
+
+    /** How often it has lost power. */
+    public int powerCuts() {
+        return powerCuts;
+    }
+
+    void countPowerCut() {
+        powerCuts++;
     }
 
     /** The disk of all its nodes. */

@@ -131,7 +131,8 @@ public final class Simulation {
     }
 
     /** Cuts the power of a host: its nodes vanish without closing their connections. Nodes that are dead already stay so. */
-    public void killHost(SimulatedHost host) {
+    public void powerOff(SimulatedHost host) {
+        host.countPowerCut();
         host.nodes().stream()
                 .filter(node -> node.state() != ProcessState.KILLED)
                 .forEach(node -> end(node, true));

@@ -64,14 +64,9 @@ public final class FaultInjector {
                 .filter(node -> fault.isFor(node.host().name(), nameOf(node)))
                 .toList();
         switch (fault) {
-            case Fault.KillHost kill -> {
-                targets.stream()
-                        .filter(node -> Fault.Change.KILL.appliesTo(node.state()))
-                        .forEach(hit);
-                simulation.hosts().stream()
-                        .filter(host -> host.name().equals(kill.host()))
-                        .forEach(simulation::killHost);
-            }
+            // the plans of existing seeds name their power cuts KillHost
+            case Fault.KillHost kill -> powerOff(kill.host(), targets);
+            case Fault.PowerOffHost off -> powerOff(off.host(), targets);
             case Fault.HealAll heal -> healAll();
             case Fault.MoveHost move -> throw new IllegalArgumentException("Only a lab has other addresses");
             case Fault.OfProcesses process ->
@@ -83,6 +78,11 @@ public final class FaultInjector {
                 change(lasting);
             }
         }
+    }
+
+    private void powerOff(String name, List<SimulatedNode> nodes) {
+        nodes.stream().filter(node -> Fault.Change.KILL.appliesTo(node.state())).forEach(hit);
+        simulation.hosts().stream().filter(host -> host.name().equals(name)).forEach(simulation::powerOff);
     }
 
     private void change(Fault.Lasting lasting) {

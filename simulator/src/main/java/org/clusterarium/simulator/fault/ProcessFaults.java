@@ -69,7 +69,7 @@ public record ProcessFaults<E extends Exception, P extends FaultTarget<E>>(List<
         };
     }
 
-    /** Applies a fault's change to a process, in labs and in simulations. In {@link FaultInjector} a killed host loses its power instead. */
+    /** Applies a fault's change to a process, in labs and in simulations.  A power cut is no change of one process. */
     public static <E extends Exception> void carryOut(Fault.Change change, FaultTarget<E> target) throws E {
         switch (change) {
             case KILL -> target.kill();

@@ -277,6 +277,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
                     new Host(name, addresses.isShared() ? hosts.getFirst().address() : next)));
         }
         LabHost host = host(name);
+        powerOn(host);
         NodeAddress address = nextFreeAddress(host.address(), isSentinel);
         LabProcess process = newProcess(host, address, isSentinel);
         process.start();
@@ -354,7 +355,12 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
             allProcesses().stream().filter(LabProcess::hasFullDisk).forEach(LabProcess::restartIfItExitsSoon);
             hosts.forEach(host -> host.disk().change(HostDisk.GOOD));
         } else if (ofProcesses instanceof Fault.MoveHost move) {
+            targets.forEach(LabProcess::end);
             move(host(move.host()), targets);
+        } else if (ofProcesses instanceof Fault.PowerOffHost off) {
+            host(off.host()).setPower(false);
+            targets.forEach(LabProcess::powerOff);
+            return;
         } else if (ofProcesses.change() == Fault.Change.KILL) {
             // the nodes of a host die together, although each takes a while to end
             targets.forEach(LabProcess::halt);
@@ -362,7 +368,20 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
             return;
         }
         for (LabProcess target : targets) {
+            if (ofProcesses.change() == Fault.Change.BOOT || ofProcesses.change() == Fault.Change.HEAL) {
+                powerOn(host(target.host().name()));
+            }
             ProcessFaults.carryOut(ofProcesses.change(), target);
+        }
+    }
+
+    /** Ends a power cut. The host resets the connections that its peers still hold. */
+    private void powerOn(LabHost host) {
+        if (!host.hasPower()) {
+            allProcesses().stream()
+                    .filter(process -> process.host().name().equals(host.name()))
+                    .forEach(LabProcess::end);
+            host.setPower(true);
         }
     }
 

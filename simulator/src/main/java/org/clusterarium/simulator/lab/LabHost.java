@@ -17,6 +17,7 @@ final class LabHost {
     private final Set<Integer> openPorts = ConcurrentHashMap.newKeySet();
     private final Set<Integer> ownPorts = ConcurrentHashMap.newKeySet();
     private volatile String address;
+    private volatile boolean hasPower = true;
 
     LabHost(Host host) {
         name = host.name();
@@ -34,6 +35,15 @@ final class LabHost {
     /** Changes the host's address. Its nodes use it from their next start on. */
     void moveTo(String other) {
         address = other;
+    }
+
+    /** False from a power cut until one of its nodes starts. */
+    boolean hasPower() {
+        return hasPower;
+    }
+
+    void setPower(boolean isOn) {
+        hasPower = isOn;
     }
 
     /** The disk on which all its nodes keep their files. */

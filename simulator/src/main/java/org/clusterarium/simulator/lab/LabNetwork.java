@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.embeddednode.driver.EmbeddedNode;
 import org.clusterarium.embeddednode.driver.NodeNetwork;
+import org.clusterarium.model.availability.Evidence.Route;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.network.HostLines;
@@ -123,7 +124,7 @@ final class LabNetwork {
                     return Route.DIRECT;
                 }
                 openers.put(new Connection(local, server), own);
-                return new Line(other.get().name(), own.name());
+                return new Line(other.get(), own.name());
             }
 
             @Override
@@ -134,7 +135,7 @@ final class LabNetwork {
             @Override
             public Route accepts(InetSocketAddress client, InetSocketAddress listening) {
                 LabHost other = openers.remove(new Connection(client, listening));
-                return other == null ? Route.DIRECT : new Line(other.name(), own.name());
+                return other == null ? Route.DIRECT : new Line(other, own.name());
             }
 
             @Override
@@ -156,26 +157,26 @@ final class LabNetwork {
         return between + lines.delayMicros(from, to, bytes, System.nanoTime() / NANOS_PER_MICRO, random);
     }
 
-    /** The route from one host to another, identified by their names. */
+    /** The route from one host to another. Nothing arrives from a host without power, not even the answer of this system to a connect. */
     private final class Line implements NodeNetwork.Route {
-        private final String from;
+        private final LabHost from;
         private final String to;
 
-        Line(String from, String to) {
+        Line(LabHost from, String to) {
             this.from = from;
             this.to = to;
         }
 
         @Override
         public boolean isCut() {
-            return partition.isBetween(from, to);
+            return !from.hasPower() || partition.isBetween(from.name(), to);
         }
 
         @Override
         public long delayMicros(int bytes) {
             Fault.NetworkLatency now = latency;
             boolean isQuick = now.equals(Fault.NetworkLatency.QUIET) && !hasSlowLines;
-            return isQuick || from.equals(to) ? 0 : drawDelayMicros(from, to, bytes, now);
+            return isQuick || from.name().equals(to) ? 0 : drawDelayMicros(from.name(), to, bytes, now);
         }
     }
 }

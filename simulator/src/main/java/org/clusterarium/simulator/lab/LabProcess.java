@@ -10,6 +10,7 @@ import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.embeddednode.driver.EmbeddedNode;
 import org.clusterarium.embeddednode.driver.NodeStartException;
 import org.clusterarium.embeddednode.driver.NodeTap;
+import org.clusterarium.embeddednode.driver.NodeTap.BusEnd;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
@@ -40,6 +41,9 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     private volatile @Nullable NodeId id;
     private NodeAddress identifiedAt;
     private @Nullable EmbeddedNode running;
+
+    /** Whether its data must be deleted before its next start. */
+    private boolean losesData;
 
     /** If the node exits on its own before this time, it is started again. */
     private OptionalLong restartUntilNanos = OptionalLong.empty();
@@ -112,6 +116,9 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     @Override
     public synchronized void start() throws NodeStartException {
         require(state == ProcessState.KILLED, "runs already");
+        if (losesData) {
+            deleteData();
+        }
         EmbeddedNode node = EmbeddedNode.start(
                 core.next(new Tap(), address()).on(lab.network().of(host), host.disk()));
         running = node;
@@ -140,6 +147,14 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         if (running != null) {
             running.halt();
             setState(ProcessState.KILLED);
+        }
+    }
+
+    /** Ends the process as a power cut does. Its sockets stay open and silent until {@link #end}. */
+    synchronized void powerOff() {
+        halt();
+        if (running != null) {
+            running.pause();
         }
     }
 
@@ -199,7 +214,16 @@ final class LabProcess implements FaultTarget<NodeStartException> {
 
     @Override
     public synchronized void empty() throws NodeStartException {
-        require(running == null, "still runs");
+        require(state == ProcessState.KILLED, "still runs");
+        // a node without power still holds its files open
+        losesData = true;
+        if (running == null) {
+            deleteData();
+        }
+    }
+
+    private void deleteData() throws NodeStartException {
+        losesData = false;
         try {
             BusyFiles.delete(folder.resolve("dump.rdb"));
             TempFolder.empty(folder.resolve("appendonlydir"));

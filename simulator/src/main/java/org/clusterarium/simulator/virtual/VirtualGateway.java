@@ -9,6 +9,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.clusterarium.embeddednode.core.NodeRandom;
 import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.ClusterGateway.CommandCount;
+import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -25,8 +27,11 @@ final class VirtualGateway implements ClusterGateway {
     private final LabClock clock;
     private final Function<SimulatedNode, SimulatedClient> connector;
     private final BiConsumer<NodeAddress, NodeCommand> onSend;
-    private final Map<SimulatedNode, SimulatedClient> clients = new HashMap<>();
+    private final Map<SimulatedNode, Connection> clients = new HashMap<>();
     private CommandCount count = new CommandCount();
+
+    /** @param powerCuts of the node's host when the connection was opened */
+    private record Connection(SimulatedClient client, int powerCuts) {}
 
     private VirtualGateway(
             Simulation simulation,
@@ -103,8 +108,18 @@ final class VirtualGateway implements ClusterGateway {
     }
 
     private SimulatedClient client(SimulatedNode node) {
-        return clients.compute(
-                node, (key, client) -> client != null && client.isOpen() ? client : connector.apply(key));
+        int powerCuts = node.host().powerCuts();
+        Connection known = clients.get(node);
+        if (known != null && known.client().isOpen() && known.powerCuts() == powerCuts) {
+            return known.client();
+        }
+        SimulatedClient fresh = connector.apply(node);
+        clients.put(node, new Connection(fresh, powerCuts));
+        if (known != null) {
+            // a power cut leaves it open, but a real client would have given it up by now
+            known.client().close();
+        }
+        return fresh;
     }
 
     private static NodeReply unreachable() {
@@ -113,6 +128,7 @@ final class VirtualGateway implements ClusterGateway {
 
     @Override
     public void close() {
-        clock.betweenEvents(() -> clients.values().forEach(SimulatedClient::close));
+        clock.betweenEvents(
+                () -> clients.values().forEach(connection -> connection.client().close()));
     }
 }

@@ -360,7 +360,10 @@ public final class VirtualRun {
             case Fault.OfProcesses ofProcesses -> {
                 List<SimulatedProcess> targets = faults.targets(ofProcesses);
                 onFault.accept(fault);
-                if (fault instanceof Fault.HealAll) {
+                if (fault instanceof Fault.PowerOffHost) {
+                    injector.inject(fault);
+                    return;
+                } else if (fault instanceof Fault.HealAll) {
                     injector.healLastingFaults(scenario.network());
                 } else if (fault instanceof Fault.MoveHost move) {
                     simulation.move(simulation.host(move.host()), LabAddresses.next(addresses()));

@@ -1,14 +1,21 @@
 package org.clusterarium.simulator.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.clusterarium.simulator.lab.LabCalls.await;
 import static org.clusterarium.simulator.lab.LabCalls.call;
 import static org.clusterarium.simulator.lab.LabCalls.isConfirmed;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeAddress;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +38,14 @@ class LabNetworkTest {
 
     private static boolean isAcknowledged(List<NodeAddress> nodes, String key, String value) {
         return nodes.stream().anyMatch(node -> call(node, "SET", key, value).equals("OK"));
+    }
+
+    private static String linkState(NodeAddress replica) {
+        try (OperatorConnection connection = new OperatorConnection(replica)) {
+            return connection.call("ROLE").items().get(3).exact();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A key whose master will be cut off. */
@@ -130,6 +145,32 @@ class LabNetworkTest {
             await(
                     "the former master as a replica",
                     () -> call(master, "INFO", "replication").contains("role:slave"));
+        }
+    }
+
+    @Test
+    void aHostWithoutPowerIsSilentUntilItBoots() throws Exception {
+        try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 1, 2, 0, 500))) {
+            NodeAddress master = nodes(lab, true).getFirst();
+            NodeAddress replica = nodes(lab, false).getFirst();
+            call(master, "SET", "key", "value");
+            try (Socket client = new Socket(master.host(), master.port())) {
+                inject(lab, new Fault.PowerOffHost(CUT_OFF));
+                inject(lab, new Fault.EmptyHost(CUT_OFF));
+                client.setSoTimeout(300);
+                client.getOutputStream().write(NodeCommand.of("PING").encoded());
+
+                assertThatThrownBy(() -> client.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
+            }
+            assertThat(lab.hostStatuses().getFirst().state()).isEqualTo(ProcessState.KILLED);
+            assertThat(call(replica, "INFO", "replication")).contains("master_link_status:up");
+            call(replica, "CLIENT", "KILL", "TYPE", "master");
+            await("a connect that hangs", () -> linkState(replica).equals("connecting"));
+
+            inject(lab, new Fault.BootHost(CUT_OFF));
+
+            assertThat(call(master, "INFO", "keyspace")).doesNotContain("db0");
+            await("the link", () -> call(replica, "INFO", "replication").contains("master_link_status:up"));
         }
     }
 }

@@ -89,7 +89,7 @@ class LessonWindowTest {
             window.onFx(() -> speed.getSelectionModel().selectFirst());
             window.click("picture-kill-host03");
             window.awaitText("health-reason", "host03 killed.");
-            window.awaitText("moment", "The others do not know it yet.");
+            window.awaitText("moment", "The connections close at once.");
             window.picture("explained-step");
         }
     }

@@ -69,7 +69,9 @@ final class StepReasons {
     }
 
     private static String keySuffix(Fault fault) {
-        if (fault instanceof Fault.KillHost || fault instanceof Fault.KillNode) {
+        if (fault instanceof Fault.PowerOffHost) {
+            return "power_off";
+        } else if (fault.endsProcesses()) {
             return "kill";
         } else if (fault instanceof Fault.BootHost || fault instanceof Fault.BootNode) {
             return "boot";

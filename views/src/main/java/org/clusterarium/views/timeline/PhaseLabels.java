@@ -249,9 +249,7 @@ final class PhaseLabels {
     }
 
     private static Optional<Kind> kind(StoryStep step) {
-        boolean kills = step.fault()
-                .filter(fault -> fault instanceof Fault.KillHost || fault instanceof Fault.KillNode)
-                .isPresent();
+        boolean kills = step.fault().filter(Fault::endsProcesses).isPresent();
         return switch (step.kind()) {
             case FAULT -> Optional.of(kills ? Kind.OFF : Kind.FAULT);
             case SILENT -> Optional.of(Kind.SILENT);

@@ -58,7 +58,7 @@ class BrowserPageTest {
 
         assertThat(watch(70, TimelineViewModel.EXPLAIN))
                 .containsSubsequence(
-                        "host01 killed. The others do not know it yet.",
+                        "host01 killed. The connections close at once.",
                         "suspects A",
                         "One node can be wrong.",
                         "1 of 2 needed votes. A master votes once",
@@ -77,7 +77,7 @@ class BrowserPageTest {
 
         assertThat(watch(70, TimelineViewModel.EXPLAIN))
                 .containsSubsequence(
-                        "The Sentinels do not know it yet.",
+                        "The Sentinels still wait for down-after-milliseconds.",
                         "(SDOWN)",
                         "(ODOWN",
                         "A Sentinel votes once",

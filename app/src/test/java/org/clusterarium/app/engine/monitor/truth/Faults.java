@@ -64,7 +64,7 @@ final class Faults {
                     kill(node);
                     node.disk().empty();
                 });
-            case KILL_HOST -> fault.hosts().forEach(simulation::killHost);
+            case KILL_HOST -> fault.hosts().forEach(simulation::powerOff);
             case STOP, STOP_HOST ->
                 fault.nodes().stream()
                         .filter(node -> node.state() == ProcessState.RUNNING)
