@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandler;
 import io.netty.channel.ChannelPromise;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -92,7 +93,17 @@ final class Arrivals extends ChannelDuplexHandler {
         if (waiting.isEmpty() && !route.isCut()) {
             context.fireChannelInactive();
         } else {
-            enqueue(context, context::fireChannelInactive, 0, 0);
+            // Netty empties the pipeline of a closed channel, so an event that is fired later would reach no handler
+            ChannelHandlerContext last = context.pipeline().lastContext();
+            enqueue(context, () -> passClose(last), 0, 0);
+        }
+    }
+
+    private static void passClose(ChannelHandlerContext last) {
+        try {
+            ((ChannelInboundHandler) last.handler()).channelInactive(last);
+        } catch (Exception e) {
+            throw new IllegalStateException("The end of a connection could not be handled", e);
         }
     }
 

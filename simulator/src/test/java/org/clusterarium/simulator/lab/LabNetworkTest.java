@@ -164,7 +164,8 @@ class LabNetworkTest {
             }
             assertThat(lab.hostStatuses().getFirst().state()).isEqualTo(ProcessState.KILLED);
             assertThat(call(replica, "INFO", "replication")).contains("master_link_status:up");
-            call(replica, "CLIENT", "KILL", "TYPE", "master");
+            call(replica, "REPLICAOF", "NO", "ONE");
+            call(replica, "REPLICAOF", master.host(), Integer.toString(master.port()));
             await("a connect that hangs", () -> linkState(replica).equals("connecting"));
 
             inject(lab, new Fault.BootHost(CUT_OFF));
