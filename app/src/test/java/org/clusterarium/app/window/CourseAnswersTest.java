@@ -173,7 +173,7 @@ class CourseAnswersTest {
     void theBacklogDecidesBetweenPartialAndFullSync() {
         List<Played> pages = questions("partial-and-full-sync", Scenario.DEFAULT_WRITES);
 
-        assertThat(pages).map(Played::answer).containsExactly("Only the writes that A2 has missed", "All keys");
+        assertThat(pages).map(Played::answer).containsExactly("The missed writes", "All keys");
         assertThat(pages)
                 .map(page -> page.all(TraceEvent.Synchronised.class).stream()
                         .map(sync -> page.name(sync.replica()) + (sync.full() ? " full" : " partial"))

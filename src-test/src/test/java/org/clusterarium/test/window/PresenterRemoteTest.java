@@ -66,6 +66,9 @@ class PresenterRemoteTest {
                     window.key(KeyCode.PAGE_DOWN);
                     finish(window, experiment.get(), page);
                     read(window, name + "b");
+                } else if (given.asksOn(page)) {
+                    window.key(KeyCode.PAGE_DOWN);
+                    read(window, name + "b");
                 }
                 window.key(KeyCode.PAGE_DOWN);
             }

@@ -164,7 +164,7 @@ class LessonViewModelTest {
         Experiment experiment = lesson.current().experiment().orElseThrow();
         lesson.begin(experiment);
         lesson.pulse(1_000_000);
-        assertThat(sample.injected()).containsExactly(new Fault.KillHost("host02"));
+        assertThat(sample.injected()).containsExactly(new Fault.PowerOffHost("host02"));
         assertThat(lesson.isRevealed()).isFalse();
 
         sample.setNow(SampleDeployment.KILL + 1_500_000);
