@@ -1,8 +1,7 @@
 // A lesson beside the picture: pages, votes and experiments. The program has read its Markdown, and the simulator carries out its experiments.
 'use strict';
 
-/** A link with a longer run would keep the browser busy for minutes. */
-const MAX_LINKED_MICROS = 3600e6;
+const experimentOf = page => page.blocks.find(block => 'experiment' in block);
 
 class Course {
   /** @param content as app/page/LessonPage writes it */
@@ -10,7 +9,6 @@ class Course {
     this.content = content;
     // a lesson without a translation has its pages only once in the file
     if (!content.zh.pages.length) content.zh.pages = content.en.pages;
-    this.forget();
     document.body.classList.add('lesson');
     $('lesson').hidden = false;
     $('steps').open = false;
@@ -27,31 +25,34 @@ class Course {
     };
   }
 
+  /** Begins the lesson anew, on a lab that was just opened. */
   forget() {
     this.at = 0;
-    this.votes = new Map();
-    // the numbers of the experiments that were begun, by page and block
-    this.begun = new Map();
-    this.revealed = new Set();
-    this.running = null;
-    // when the last experiment ended: a challenge counts its moves from there
-    this.ended = 0;
-    this.attempt = {};
+    this.votes = [];
+    // the number of pages whose experiments are over
+    this.passed = 0;
+    this.isChecking = false;
+    this.content.en.pages.forEach((page, index) => experimentOf(page) && simulator.define(index, experimentOf(page).experiment));
+    simulator.choose(this.page.picture);
   }
 
-  /** What a link needs besides the run. */
+  /** The lesson's part of the address. The simulator keeps the experiments and the challenge. */
   place() {
-    return {page: this.at, done: this.open() ? 0 : 1, since: this.ended, at: simulator.now()};
+    return {page: this.at, passed: this.passed, votes: this.votes};
   }
 
-  /** Goes to the {@link place} of a link. Its run has the moves of the earlier experiments. */
-  goTo(place) {
-    const [page, done, since, at] = ['page', 'done', 'since', 'at'].map(name => Number(place.get(name)) || 0);
-    if (!this.lesson.pages[page] || at > MAX_LINKED_MICROS) throw new Error('no such place');
-    for (this.at = 0; this.at <= page - (done ? 0 : 1); this.at++) this.page.blocks.forEach(block => this.revealed.add(this.key(block)));
-    this.at = page;
-    this.ended = since;
-    simulator.seek(at);
+  goTo({page, passed, votes}) {
+    const skipsExperiment = this.content.runs && this.lesson.pages.slice(passed, page).some(experimentOf);
+    if (!this.lesson.pages[page] || skipsExperiment) throw new Error('no such place');
+    Object.assign(this, {at: page, passed, votes});
+    simulator.choose(this.page.picture);
+  }
+
+  /** A link of an earlier release does not say which experiments its run has. Those that are still to come must not find the lab changed. */
+  upgraded(address) {
+    const since = this.lesson.pages.slice(0, address.passed).some(experimentOf) ? address.since : 0;
+    const isCut = this.lesson.pages.slice(address.passed).some(experimentOf);
+    return {...address, moves: since + ' stop', at: isCut ? since : address.at, isCut};
   }
 
   get lesson() { return this.content[language]; }
@@ -60,60 +61,57 @@ class Course {
 
   words(key, ...facts) { return words('Lesson ' + key, ...facts); }
 
-  key(block) { return this.at + '.' + this.page.blocks.indexOf(block); }
+  get challenge() { return this.page.blocks.find(block => 'challenge' in block); }
 
   asks() { return this.page.blocks.some(block => block.choices); }
 
-  /** Null before the experiment has begun. */
-  state(block) {
-    const number = this.begun.get(this.key(block));
-    return number === undefined ? null : JSON.parse(simulator.experiment(number, language));
-  }
+  /** Of the page's experiment; null unless the run has it. */
+  state() { return JSON.parse(simulator.experiment(this.at, language)); }
 
-  /** The first experiment of the page that is not over. One that cannot run counts only if it hides an answer. */
+  get running() { return !!this.open() && !!this.state(); }
+
+  /** The experiment of the page, unless it is over. One that cannot run counts only if it hides an answer. */
   open() {
-    if (!this.content.runs && !this.asks()) return undefined;
-    return this.page.blocks.find(block => 'experiment' in block && !this.revealed.has(this.key(block)));
+    return this.at >= this.passed && (this.content.runs || this.asks()) ? experimentOf(this.page) : undefined;
   }
 
   /** After the experiment, or after the first vote where there is none. */
-  isRevealed() {
-    const tries = this.page.blocks.some(block => 'experiment' in block);
-    return tries ? !this.open() : this.votes.has(this.at);
-  }
+  isRevealed() { return experimentOf(this.page) ? !this.open() : !!this.votes[this.at]?.some(Boolean); }
 
   /** Whether the sentence under the picture must not tell what follows. */
   isAsking() { return this.asks() && !this.isRevealed() || !!this.lesson.pages[this.at + 1]?.blocks.some(block => block.choices); }
 
   /** Whether the hosts have no buttons: faults would change what later experiments find. */
   isGuided() {
-    const isFree = this.at === this.lesson.pages.length - 1 || this.page.blocks.some(block => 'challenge' in block);
+    const isFree = this.at === this.lesson.pages.length - 1 || !!this.challenge;
     return !isFree || !!this.open();
   }
 
+  /** The key of the text that says why slots cannot be dragged on this page; empty if they can. */
+  dragObstacle() { return this.challenge ? 'drag.challenge' : this.isGuided() ? 'drag.later' : ''; }
+
   /** Whether the large sentence may tell the result of the latest experiment. */
-  showsResult() { return this.resultPage === this.at; }
+  showsResult() { return !this.open() && !!this.state()?.isNews; }
 
   /** Later experiments build on earlier ones, so none is left out. */
   turn(pages) {
-    if (this.running || pages > 0 && this.open() || !this.lesson.pages[this.at + pages]) return;
+    if (this.running || this.isChecking || pages > 0 && this.open() || !this.lesson.pages[this.at + pages]) return;
     this.at += pages;
+    hint = '';
+    simulator.choose(this.page.picture);
     this.draw();
     draw(true);
-    remember();
     $('blocks').scrollTop = 0;
     $('heading').focus();
   }
 
   /** What a presenter's remote does: the experiment, the rest of a long page, the check of a challenge, the next page, the next lesson. */
   goOn() {
-    const block = this.open();
-    const challenge = this.page.blocks.find(each => 'challenge' in each);
     const blocks = $('blocks');
-    if (this.running || this.attempt.isChecking) return;
-    if (block) this.begin(block);
+    if (this.running || this.isChecking) return;
+    if (this.open()) this.begin();
     else if (blocks.scrollHeight - blocks.scrollTop - blocks.clientHeight > 2) blocks.scrollTop += 0.85 * blocks.clientHeight;
-    else if (challenge && this.content.runs && !this.attempt.verdict) this.check(challenge);
+    else if (this.content.runs && this.attempt()?.isChecked === 0) this.check();
     else if (this.at + 1 < this.lesson.pages.length) this.turn(1);
     else if (this.lesson.next) location.href = this.lesson.next.link;
   }
@@ -121,87 +119,58 @@ class Course {
   vote(index) {
     const question = this.page.blocks.find(block => block.choices);
     if (!question || !question.choices[index]) return;
-    const counts = this.votes.get(this.at) || [];
+    const counts = this.votes[this.at] ??= [];
     counts[index] = (counts[index] || 0) + 1;
-    this.votes.set(this.at, counts);
     // where nothing can run, there is nothing to wait for
-    if (!this.content.runs && this.open()) this.begin(this.open());
+    if (!this.content.runs && this.open()) this.begin();
     else this.draw();
   }
 
-  begin(block) {
-    if (!this.content.runs) {
-      this.revealed.add(this.key(block));
+  begin() {
+    if (this.content.runs) {
+      simulator.begin(this.at);
+      moved();
+    } else {
+      this.passed = this.at + 1;
       this.draw();
-      return;
     }
-    this.begun.set(this.key(block), simulator.begin(block.experiment));
-    this.running = {index: this.page.blocks.indexOf(block), told: ''};
-    this.resultPage = -1;
-    this.follow();
-    play(true);
   }
 
-  skip() {
-    simulator.seek(simulator.now());
-    simulator.skip(this.begun.get(this.key(this.page.blocks[this.running.index])));
-    this.follow();
-    play(true);
-  }
+  /** The reader's attempt at the challenge of the page; null if there is none, or its experiment is not over. */
+  attempt() { return this.challenge && !this.open() ? JSON.parse(simulator.challenge(this.at, this.challenge.challenge, language)) : null; }
 
-  /** Shows how far the experiment or the challenge has got. */
+  /** All that the lab tells the page of the lesson. */
+  progress() { return JSON.stringify([this.state(), this.attempt()]); }
+
+  /** Shows how far the experiment or the challenge has got. The client can count its lost writes after the end of an experiment. */
   follow() {
-    if (!this.running) {
-      this.followResult();
-      this.followAttempt();
-      return;
-    }
-    const block = this.page.blocks[this.running.index];
-    const state = this.state(block);
-    const told = JSON.stringify(state);
-    if (told === this.running.told) return;
-    this.running.told = told;
-    const isOver = state.done || state.problem;
-    if (isOver) {
-      this.revealed.add(this.key(block));
-      this.running = null;
-      this.ended = simulator.now();
-      this.resultPage = state.disturbs ? this.at : -1;
-      remember();
-    }
+    const state = this.open() && this.state();
+    const isOver = state && (state.done || state.problem);
+    if (isOver) this.passed = this.at + 1;
+    else if (this.progress() === this.drawn) return;
     this.draw();
     // the answers stay in sight; the large sentence tells the result
-    ($('begin') || document.querySelector('.right') || $('blocks').lastChild).scrollIntoView({block: 'nearest'});
+    if (state) ($('begin') || document.querySelector('.right') || $('blocks').lastChild).scrollIntoView({block: 'nearest'});
   }
 
-  /** The client can count its lost writes after the end of an experiment. */
-  followResult() {
-    const block = this.showsResult() && this.page.blocks.find(each => 'experiment' in each);
-    const state = block && this.state(block);
-    if (state && state.done && state.outcome.join(' ') !== $('news').textContent) this.draw();
-  }
-
-  /** A verdict about earlier moves says nothing, so it goes with the next one. */
-  followAttempt() {
-    const block = this.page.blocks.find(each => 'challenge' in each);
-    if (block && !this.open() && simulator.challenge(block.challenge, this.ended, language) !== this.attempt.told) this.draw();
-  }
-
-  check(block) {
-    this.attempt.isChecking = true;
+  check() {
+    this.isChecking = true;
     this.draw();
     // the simulator keeps the browser busy, so the button must be drawn first
     requestAnimationFrame(() => setTimeout(() => {
-      try {
-        this.attempt.verdict = JSON.parse(simulator.judge(block.challenge, this.ended, language));
-      } catch (failure) {
-        this.attempt.verdict = {sentences: [this.words('web.failed', failure.message)]};
-      }
-      this.attempt.isChecking = false;
+      simulator.check(this.at);
+      this.isChecking = false;
       this.draw();
-      remember();
-      $('blocks').querySelector('.challenge')?.scrollIntoView({block: 'nearest'});
+      $('blocks').querySelector('.challenge')?.scrollIntoView({block: 'end'});
     }));
+  }
+
+  verdict() {
+    try {
+      return JSON.parse(simulator.verdict(this.at, this.challenge.challenge, language));
+    } catch (failure) {
+      return {sentences: [this.words('web.failed', failure.message)]};
+    }
   }
 
   draw() {
@@ -215,17 +184,19 @@ class Course {
     write($('gallery'), this.words('gallery'));
     $('gallery').href = this.lesson.gallery;
     for (const [id, key] of [['before', 'back'], ['after', 'next'], ['again', 'again']]) write($(id), this.words(key));
-    $('before').disabled = this.at === 0 || !!this.running;
+    $('before').disabled = this.at === 0 || this.running;
     $('after').disabled = this.at === count - 1 || !!this.open();
     isStale = true;
+    this.drawn = this.progress();
     blocks.textContent = '';
+    write($('news'), '');
     if (!this.content.runs) element('p', 'notice', blocks, this.words('web.unable'));
     // what follows an experiment may give the answer away
     const last = this.asks() ? this.open() : null;
     for (const block of this.page.blocks) {
       if (block.choices) this.drawQuestion(block);
       else if ('experiment' in block) this.drawExperiment(block);
-      else if ('challenge' in block) this.drawChallenge(block);
+      else if ('challenge' in block) this.drawChallenge();
       else element('div', 'prose', blocks).innerHTML = block.html;
       if (block === last) break;
     }
@@ -233,12 +204,12 @@ class Course {
       element('a', 'following', blocks, this.words('following', this.lesson.next.title)).href = this.lesson.next.link;
     }
     blocks.scrollTop = top;
-    if (focus) [$(focus), $('after'), $('heading')].find(target => target && !target.disabled).focus({preventScroll: true});
+    if (focus) [$(focus), $('check'), $('after'), $('heading')].find(target => target && !target.disabled).focus({preventScroll: true});
   }
 
   drawQuestion(block) {
     const box = element('div', 'question', $('blocks'));
-    const counts = this.votes.get(this.at) || [];
+    const counts = this.votes[this.at] ?? [];
     block.choices.forEach((choice, index) => {
       const button = this.button(box, 'answer-' + index, '', () => this.vote(index));
       const isRight = this.isRevealed() && choice.isRight;
@@ -251,13 +222,16 @@ class Course {
 
   drawExperiment(block) {
     const box = element('div', 'experiment', $('blocks'));
-    const state = this.state(block);
+    const state = this.state();
     const news = !state ? [] : state.problem ? [this.words('web.failed', state.problem)] : state.outcome;
     if (state && state.waiting) {
       element('p', '', box, state.waiting);
-      this.button(box, 'begin', this.words('skip'), () => this.skip());
+      this.button(box, 'begin', this.words('skip'), () => {
+        simulator.skip();
+        moved();
+      });
     } else if (block === this.open()) {
-      this.button(box, 'begin', this.words(this.content.runs ? 'begin' : 'web.reveal'), () => this.begin(block)).className = 'first';
+      this.button(box, 'begin', this.words(this.content.runs ? 'begin' : 'web.reveal'), () => this.begin()).className = 'first';
     }
     JSON.parse(simulator.commands(block.experiment)).forEach((line, index) => {
       const typed = state && state.typed[index];
@@ -270,17 +244,20 @@ class Course {
     write($('news'), news.join(' '));
   }
 
-  drawChallenge(block) {
+  drawChallenge() {
     if (this.open()) return;
-    const told = simulator.challenge(block.challenge, this.ended, language);
-    if (told !== this.attempt.told) this.attempt = {told};
-    const {moves, nodes} = JSON.parse(told);
-    const {isChecking, verdict} = this.attempt;
+    const {moves, nodes, isChecked, hasMoves} = this.attempt();
+    const verdict = isChecked && !this.isChecking && this.verdict();
     const box = element('div', 'experiment challenge', $('blocks'));
     if (nodes.length) this.drawPlacing(element('div', 'placing', box), nodes);
     if (moves) element('p', '', box, moves);
-    const check = this.button(box, 'check', this.words(isChecking ? 'challenge.checking' : 'challenge.check'), () => this.check(block));
-    Object.assign(check, {className: 'first', disabled: !!isChecking});
+    const buttons = element('div', 'placing', box);
+    const check = this.button(buttons, 'check', this.words(this.isChecking ? 'challenge.checking' : 'challenge.check'), () => this.check());
+    Object.assign(check, {className: 'first', disabled: this.isChecking});
+    this.button(buttons, 'retry', words('challenge.again'), () => {
+      simulator.tryAgain();
+      moved();
+    }).disabled = !hasMoves || this.isChecking;
     if (verdict) {
       const outcome = element('div', verdict.solved ? 'outcome' : 'notice', box);
       verdict.sentences.forEach(sentence => element('p', '', outcome, sentence));

@@ -4,6 +4,17 @@
 const $ = id => document.getElementById(id);
 /** A slow frame is made up for, a tab that was hidden is not. */
 const MAX_FRAME_MILLIS = 250;
+/** A link with a longer run would keep the browser busy for minutes. */
+const MAX_LINKED_MICROS = 3600e6;
+/** Browsers refuse to change the address more often. */
+const ADDRESS_MILLIS = 300;
+/** While only time passes, the address follows at this pace: each change is a line in the browser's history. */
+const IDLE_ADDRESS_MILLIS = 5000;
+const HINT_MILLIS = 6000;
+/** A run that someone else has made begins this long before its first event. */
+const LEAD_MICROS = 1e6;
+/** The longest line that cmd takes. A move of slots has thousands of commands. */
+const MAX_COMMAND_LENGTH = 8191;
 const PLAY = 'M5 3.5v13l11.5-6.5z';
 const PAUSE = 'M4.5 4h4v12h-4zM11.5 4h4v12h-4z';
 
@@ -19,9 +30,8 @@ let isStale = false;
 /** Stands in place of the reason until the reader does something. */
 let hint = '';
 
-/** What follows the # of the address: the language, and the run. */
-const asked = new URLSearchParams(location.hash.slice(1));
-let language = asked.has('zh') || !asked.has('en') && (navigator.language || '').startsWith('zh') ? 'zh' : 'en';
+const asked = readAddress(location.hash);
+let language = asked.language || (navigator.language?.startsWith('zh') ? 'zh' : 'en');
 
 /** @param key of the page's own texts, or a bundle of the window and its key */
 function words(key, ...facts) {
@@ -44,30 +54,70 @@ async function load() {
 function openScenario(text) {
   simulator.open(text);
   course?.forget();
-  hint = course || !/moments 0$/.test(simulator.scenario()) ? '' : 'start';
+  hint = '';
 }
 
-/** The address holds the seed and the moves, so it opens the same run anywhere. */
+/** Opens the same run at the same moment anywhere. */
 function link() {
-  const run = new URLSearchParams({...course?.place(), run: simulator.scenario()});
-  return `${location.href.split('#')[0]}#${language}&${run}`;
+  const controls = {language, theme: document.documentElement.className, speed: $('speed').value, isPaused: !isPlaying};
+  return location.href.split('#')[0] + writeAddress({votes: [], ...controls, ...course?.place(), ...JSON.parse(simulator.address())});
 }
 
+let remembered = -Infinity;
+let postponed;
 function remember() {
+  clearTimeout(postponed);
+  const wait = remembered + ADDRESS_MILLIS - performance.now();
+  if (wait > 0) {
+    postponed = setTimeout(remember, wait);
+    return;
+  }
+  remembered = performance.now();
   try {
-    history.replaceState(null, '', link());
+    if (link() !== location.href) history.replaceState(null, '', link());
   } catch (forbidden) {
     // a page inside another one may not change its address; Share still has the link
   }
 }
 
-function openAddress() {
+/** Simulates up to a moment, and lets the browser show how far it has got. */
+async function catchUp(at) {
+  if (at > MAX_LINKED_MICROS) throw new Error('the run is too long');
+  let painted = performance.now();
+  do {
+    simulator.seek(Math.min(at, simulator.now() + LEAD_MICROS));
+    if (performance.now() - painted > MAX_FRAME_MILLIS) {
+      write($('say'), words('restoring', Math.floor(100 * simulator.now() / Math.max(1, at))));
+      // browsers delay the timers of a tab in the background to a second
+      if (!document.hidden) await new Promise(next => setTimeout(next));
+      painted = performance.now();
+    }
+  } while (simulator.now() < at);
+}
+
+/** Nobody should wait for as long as the author of a run did before the first move. */
+const beginning = () => Math.min(MAX_LINKED_MICROS, Math.max(0, simulator.firstEvent() - LEAD_MICROS));
+
+async function restore(given) {
+  openScenario(given.run ?? $('scenario').textContent);
+  const address = course && given.since !== null ? course.upgraded(given) : given;
+  course?.goTo(address);
+  simulator.repeat(address.moves);
+  await catchUp(address.at ?? beginning());
+  if (address.isCut) simulator.forkAt(simulator.now());
+  if (address.shown) simulator.show(address.shown);
+  if (address.picture !== null) simulator.choose(address.picture);
+  if ([...$('speed').options].some(option => option.value === address.speed)) $('speed').value = address.speed;
+  isPlaying = !address.isPaused;
+  if (!course && /moments 0$/.test(simulator.scenario())) hint = 'start';
+}
+
+async function openAddress() {
+  document.documentElement.className = asked.theme;
   try {
-    openScenario(asked.get('run') ?? $('scenario').textContent);
-    if (asked.has('run')) course?.goTo(asked);
+    await restore(asked);
   } catch (damaged) {
-    if (!asked.has('run')) throw damaged;
-    openScenario($('scenario').textContent);
+    await restore(readAddress(''));
     hint = 'link.bad';
   }
 }
@@ -88,9 +138,24 @@ function advance(wallMicros) {
 /** The reader has done something to the lab. */
 function moved() {
   hint = '';
-  remember();
   course?.follow();
   play(true);
+}
+
+/** Says for a while why nothing has happened. */
+function explain(key) {
+  hint = key;
+  isStale = true;
+  setTimeout(() => {
+    if (hint === key) hint = '';
+    isStale = true;
+  }, HINT_MILLIS);
+}
+
+/** @param drop the name of a PageDrag.Drop */
+function dropped(drop) {
+  if (drop === 'MOVED') moved();
+  else if (drop !== 'NOTHING') explain('drag.' + drop);
 }
 
 function press(id) {
@@ -99,6 +164,8 @@ function press(id) {
 }
 
 function send() {
+  // a move in the past would take back experiments on which later ones build
+  if (course?.isGuided() && !told.live) simulator.seek(simulator.now());
   const isTaken = simulator.send($('line').value.trim() || told.suggestion);
   $('line').setCustomValidity(isTaken ? '' : words('Topology client.command'));
   if (!$('line').reportValidity()) return;
@@ -120,15 +187,18 @@ function draw(isNews) {
   // the next step can be explained in the same scene
   if (!isNews && !isNewScene && performance.now() - worded < 100) return;
   worded = performance.now();
+  const lines = told?.story.length;
   told = JSON.parse(simulator.sentences(language, !!course?.isAsking(), !!course?.showsResult()));
   write($('say'), told.say);
-  write($('why'), hint ? words(hint) : told.why);
+  write($('why'), hint ? words(hint === 'start' && told.hasSlots ? 'start.slots' : hint) : told.why);
+  $('now').classList.toggle('hinting', hint.startsWith('drag.'));
   $('line').placeholder = told.suggestion;
   drawWrites();
   drawStory();
   drawPhases();
   $('live').disabled = !!told.live;
   $('back').disabled = told.current < 0;
+  if (isNews || lines !== told.story.length || worded - remembered > IDLE_ADDRESS_MILLIS) remember();
 }
 
 /** The longest wording that fits. */
@@ -169,10 +239,13 @@ function drawStory() {
       button.onclick = () => step(() => simulator.goTo(index));
     }
     item.className = line.mood.toLowerCase() + (index > told.current ? ' later' : '');
+    // the story is one stop for the Tab key
+    item.firstChild.tabIndex = index === Math.max(0, told.current) ? 0 : -1;
     write(item.querySelector('time'), line.time);
     write(item.querySelector('span'), line.text);
     if ((index === told.current) !== item.firstChild.hasAttribute('aria-current')) {
       item.firstChild.ariaCurrent = index === told.current ? 'step' : null;
+      if (index === told.current && list.contains(document.activeElement)) item.firstChild.focus({preventScroll: true});
       if (index === told.current) $('steps').scrollTop = item.offsetTop - $('steps').offsetTop - $('steps').clientHeight / 2;
     }
   });
@@ -196,7 +269,9 @@ function frame(time) {
   const passed = Math.max(0, Math.min(MAX_FRAME_MILLIS, time - last));
   last = time;
   isWanted &&= !!told.quiet;
-  if (isPlaying && told.quiet && !isWanted) {
+  if ($('sharing').open) {
+    // the run waits, so that the link stays true and the reader misses nothing
+  } else if (isPlaying && told.quiet && !isWanted) {
     play(false);
   } else if (isPlaying) {
     advance(passed * 1000);
@@ -228,7 +303,11 @@ function listen() {
   };
   $('line').oninput = () => $('line').setCustomValidity('');
   $('language').onclick = () => speak(language === 'zh' ? 'en' : 'zh');
-  $('theme').onclick = () => (root.className = getComputedStyle(root).colorScheme === 'light' ? 'dark' : 'light');
+  $('theme').onclick = () => {
+    root.className = getComputedStyle(root).colorScheme === 'light' ? 'dark' : 'light';
+    remember();
+  };
+  $('speed').onchange = remember;
   addEventListener('hashchange', () => location.reload());
   document.addEventListener('keydown', onKey);
 }
@@ -236,6 +315,7 @@ function listen() {
 function onKey(event) {
   if (event.target.closest('button, summary') && event.key === ' ' || $('sharing').open || event.ctrlKey || event.metaKey || event.altKey) return;
   const keys = {' ': togglePlaying, ArrowLeft: $('back').onclick, ArrowRight: $('next').onclick};
+  if (event.target.closest('#story')) Object.assign(keys, {ArrowUp: keys.ArrowLeft, ArrowDown: keys.ArrowRight});
   if (course) {
     Object.assign(keys, {PageDown: () => course.goOn(), PageUp: () => course.turn(-1)});
     for (let number = 1; number <= 9; number++) keys[number] = () => course.vote(number - 1);
@@ -248,13 +328,13 @@ function onKey(event) {
 
 function share() {
   $('share').onclick = () => {
-    play(false);
     const line = simulator.scenario();
     $('link').value = link();
     $('text').value = line.replaceAll(';', '\n') + '\n';
     // cmd knows only double quotes, but in them other shells replace some characters
     const quote = /["$`!\\]/.test(line) ? "'" : '"';
     $('command').textContent = `clusterarium sim show --from ${quote}${line}${quote}`;
+    $('command').hidden = $('or').hidden = $('command').textContent.length > MAX_COMMAND_LENGTH;
     $('problem').textContent = '';
     for (const id of ['copy', 'copy-link']) write($(id), words($(id).dataset.text));
     $('sharing').showModal();
@@ -267,9 +347,10 @@ function share() {
     };
   }
   $('close').onclick = () => $('sharing').close();
-  $('open').onclick = () => {
+  $('open').onclick = async () => {
     try {
       openScenario($('text').value);
+      await catchUp(beginning());
       $('sharing').close();
       course?.draw();
       moved();
@@ -283,9 +364,8 @@ async function start() {
   try {
     simulator = await load();
     if ($('course').textContent) course = new Course(JSON.parse($('course').textContent));
-    picture = new Picture(press);
-    openAddress();
-    isPlaying = true;
+    picture = new Picture({press, dropped, explain, dragObstacle: () => course?.dragObstacle()});
+    await openAddress();
     speak(language);
     listen();
     share();

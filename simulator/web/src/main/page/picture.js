@@ -1,4 +1,4 @@
-// Shows the window's scene. The simulator paints it as SVG; only the buttons of the hosts are made here.
+// Shows the window's scene, and passes the pointer on to it. The simulator paints it as SVG; only the buttons of the hosts are made here.
 'use strict';
 
 const ICONS = {
@@ -8,6 +8,8 @@ const ICONS = {
 };
 /** A narrower button has room for its icon only; in the pixels of the scene. */
 const MIN_WORDED = 50;
+/** A shorter movement of the pointer is a click; in the pixels of the scene. */
+const MIN_DRAG = 6;
 /** The scene of a large screen is magnified, so that a class can read it. */
 const DEFAULT_SIZE = {width: 700, height: 380};
 
@@ -24,21 +26,64 @@ const write = (target, text) => {
 };
 
 class Picture {
-  /** @param press called with the id of a button */
-  constructor(press) {
-    this.press = press;
+  /** @param page is told of a button that was pressed and of slots that were dropped, and says whether slots can be dragged */
+  constructor(page) {
+    this.page = page;
     this.shown = {};
-    new ResizeObserver(() => this.measure()).observe($('picture'));
+    new ResizeObserver(() => this.measure()).observe($('canvas'));
     this.measure();
+    this.listen($('canvas'));
+  }
+
+  listen(canvas) {
+    canvas.onpointerdown = event => event.isPrimary && event.button === 0 && this.grab(event);
+    canvas.onpointermove = event => event.isPrimary && this.move(this.point(event));
+    canvas.onpointerup = event => event.isPrimary && this.release(() => this.page.dropped(simulator.drop()));
+    canvas.onpointercancel = () => this.release(() => simulator.cancelDrag());
+    // a finger on slots drags them; elsewhere it scrolls and zooms the page
+    canvas.addEventListener('touchstart', event => this.grip?.hasSlots && event.preventDefault(), {passive: false});
+  }
+
+  /** Where the pointer is in the scene. */
+  point(event) {
+    const {left, top} = $('canvas').getBoundingClientRect();
+    return [(event.clientX - left) / this.zoom, (event.clientY - top) / this.zoom];
+  }
+
+  grab(event) {
+    if (!this.shown.still) return;
+    const from = this.point(event);
+    this.grip = {from, hasSlots: simulator.hasSlotsAt(...from), obstacle: this.page.dragObstacle()};
+    if (event.isTrusted) $('canvas').setPointerCapture(event.pointerId);
+    if (!this.grip.obstacle) simulator.grab(...from);
+  }
+
+  move([x, y]) {
+    if (!this.grip) {
+      $('canvas').style.cursor = this.shown.still && !this.page.dragObstacle() && simulator.hasSlotsAt(x, y) ? 'grab' : '';
+      return;
+    }
+    const {from, hasSlots, obstacle, isDrag} = this.grip;
+    this.grip.isDrag ||= Math.hypot(x - from[0], y - from[1]) >= MIN_DRAG;
+    if (!obstacle) simulator.drag(x, y);
+    else if (hasSlots && this.grip.isDrag && !isDrag) this.page.explain(obstacle);
+    isStale = true;
+  }
+
+  release(end) {
+    if (this.grip) end();
+    this.grip = null;
+    isStale = true;
   }
 
   measure() {
-    const {clientWidth, clientHeight} = $('picture');
+    const {clientWidth, clientHeight} = $('canvas');
     const zoom = Math.max(1, Math.min(1.65, clientWidth / DEFAULT_SIZE.width, clientHeight / DEFAULT_SIZE.height));
+    this.zoom = zoom;
     this.width = Math.floor(clientWidth / zoom);
     this.height = Math.floor(clientHeight / zoom);
     for (const id of ['still', 'motion']) $(id).setAttribute('viewBox', `0 0 ${this.width} ${this.height}`);
-    $('switches').style.scale = zoom;
+    $('switches').style.setProperty('--zoom', zoom);
     isStale = true;
   }
 
@@ -65,13 +110,15 @@ class Picture {
     this.shown.switches = wanted;
     [...$('switches').children].filter(button => !switches.some(one => one.id === button.id)).forEach(button => button.remove());
     for (const one of switches) {
-      const button = $(one.id) || Object.assign(element('button', '', $('switches')), {id: one.id, type: 'button', onclick: () => this.press(one.id)});
+      const button = $(one.id) || Object.assign(element('button', '', $('switches')), {id: one.id, type: 'button', onclick: () => this.page.press(one.id)});
       button.className = one.icon + (one.id.startsWith('gap-') ? ' gap' : '');
       button.title = one.label;
       button.setAttribute('aria-label', one.label);
-      button.style.cssText = `left:${one.left}px;top:${one.top}px;width:${one.width}px;height:${one.height}px`;
+      // the order counts on a phone, where the buttons stand in a row below the picture
+      const order = 2 * switches.findIndex(first => first.host === one.host) + (one.text ? 0 : 1);
+      button.style.cssText = `--left:${one.left}px;--top:${one.top}px;--width:${one.width}px;--height:${one.height}px;order:${order}`;
       button.innerHTML = `<svg viewBox="0 0 20 20" aria-hidden="true"><path d="${ICONS[one.icon]}"/></svg>`;
-      if (one.width >= MIN_WORDED) button.append(one.text);
+      if (one.text) element('b', '', element('span', one.width >= MIN_WORDED ? '' : 'narrow', button, one.text), ' ' + one.host);
     }
   }
 }

@@ -110,7 +110,8 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
                 pages.stream()
                         .map(page -> new Page(
                                 page.title(),
-                                page.blocks().stream().map(this::block).toList()))
+                                page.blocks().stream().map(this::block).toList(),
+                                page.picture().text()))
                         .toList());
     }
 
@@ -133,7 +134,7 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
 
     record Link(String title, String link) {}
 
-    record Page(String title, List<Record> blocks) {}
+    record Page(String title, List<Record> blocks, String picture) {}
 
     record Prose(String html) {}
 

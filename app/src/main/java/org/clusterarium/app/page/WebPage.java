@@ -3,6 +3,8 @@ package org.clusterarium.app.page;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +14,7 @@ import org.clusterarium.simulator.twin.ScenarioText;
 /** A page that simulates a scenario in the browser, in one file that needs no network. */
 public final class WebPage {
     private static final String FOLDER = "clusterarium-page/";
+    private static final String LESSONS_LINK = "<a id=\"lessons\"";
     private static final Pattern SCENARIO =
             Pattern.compile("(<script type=\"text/plain\" id=\"scenario\">)[^<]*(</script>)");
 
@@ -47,5 +50,16 @@ public final class WebPage {
                     .replaceFirst("$1" + Matcher.quoteReplacement(text) + "$2")
                     .getBytes(StandardCharsets.UTF_8);
         }
+    }
+
+    /** Links a page to the lessons in the folder {@code lessons} beside its file, if they are there and it links to no others. */
+    public static byte[] withLessonsBeside(Path file, byte[] page) {
+        String list = "lessons/" + LessonGallery.file(Locale.ENGLISH);
+        String html = new String(page, StandardCharsets.UTF_8);
+        if (html.contains(LESSONS_LINK) || !Files.exists(file.toAbsolutePath().resolveSibling(list))) {
+            return page;
+        }
+        return html.replace("<nav>", "<nav>" + LESSONS_LINK + " href=\"" + list + "\" data-text=\"lessons\"></a>")
+                .getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -103,7 +103,7 @@ class LessonPageTest {
     void aChallengeIsMissedAndSolvedWithTheButtonsOfThePage() throws IOException {
         String script = """
                 const attempt = async host => {
-                  $('again').click();
+                  $('retry').click();
                   $('link-' + host).click();
                   advance(1e5);
                   $('check').click();

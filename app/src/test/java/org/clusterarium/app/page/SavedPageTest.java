@@ -3,12 +3,15 @@ package org.clusterarium.app.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.virtual.VirtualLab;
@@ -54,7 +57,7 @@ class SavedPageTest {
             press('Boot host01');
             stepTo('ALL_RETURNED');
             $('share').click();
-            return simulator.now() + '\\f' + $('text').value + '\\f' + simulator.events() + '\\f' + location.hash;
+            return simulator.now() + '\\f' + $('text').value + '\\f' + simulator.events() + '\\f' + new URL($('link').value).hash;
             """;
 
     @TempDir
@@ -112,6 +115,41 @@ class SavedPageTest {
 
         assertThat(Browser.CHROMIUM.run(linked, "return $('why').textContent + $('switches').children.length;", folder))
                 .isEqualTo("The link is damaged, so the page begins anew.6");
+    }
+
+    /** Its run has the moves, and it names no moment. */
+    @Test
+    void aLinkOfAnEarlierReleaseBeginsJustBeforeItsFirstMove() throws IOException {
+        Scenario scenario = Scenario.of(LabOptions.DEFAULT, 7)
+                .withWrites(50)
+                .with(List.of(new Scenario.Moment(25_000_000, new Happening.Injected(new Fault.KillHost("host01")))));
+        String linked = page(7).replace(
+                        "<head>",
+                        "<head><script>history.replaceState(null, '', '#en&run="
+                                + URLEncoder.encode(ScenarioText.line(scenario), StandardCharsets.UTF_8)
+                                + "')</script>");
+        String script = """
+                advance(15e5);
+                advance(3e6);
+                draw(true);
+                const stops = [...$('story').querySelectorAll('button')].filter(line => line.tabIndex === 0);
+                return $('story').textContent + ' stops: ' + stops.length + ' of ' + told.story.length;
+                """;
+
+        assertThat(Browser.CHROMIUM.run(linked, script, folder))
+                .contains("host01")
+                .containsPattern("stops: 1 of ([2-9]|\\d\\d)");
+    }
+
+    @Test
+    void aPageLinksToTheLessonsBesideItOnlyIfTheyAreThere() throws IOException {
+        byte[] page = page(7).getBytes(StandardCharsets.UTF_8);
+        Path file = folder.resolve("page.html");
+        assertThat(WebPage.withLessonsBeside(file, page)).isEqualTo(page);
+
+        Files.createFile(Files.createDirectory(folder.resolve("lessons")).resolve("index.html"));
+        assertThat(new String(WebPage.withLessonsBeside(file, page), StandardCharsets.UTF_8))
+                .containsOnlyOnce("<a id=\"lessons\" href=");
     }
 
     private static String page(long seed) throws IOException {

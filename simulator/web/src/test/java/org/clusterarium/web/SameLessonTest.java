@@ -28,8 +28,9 @@ class SameLessonTest {
     private static final String IN_BROWSER = """
             simulator.open('%s');
             const lines = [];
-            for (const text of [%s]) {
-              const number = simulator.begin(text);
+            for (const [number, text] of [%s].entries()) {
+              simulator.define(number, text);
+              simulator.begin(number);
               while (!simulator.experiment(number, 'en').includes('"waiting":""')) {
                 simulator.play(1e6, 1);
                 lines.push(simulator.still(900, 450, 'en', true, true), simulator.sentences('en', false, true), simulator.sentences('zh', false, true));
@@ -86,8 +87,10 @@ class SameLessonTest {
     private static List<String> here(String scenario, List<String> experiments) {
         BrowserPage.open(scenario);
         List<String> told = new ArrayList<>();
-        for (String text : experiments) {
-            int number = BrowserPage.begin(text);
+        for (int number = 0; number < experiments.size(); number++) {
+            String text = experiments.get(number);
+            BrowserPage.define(number, text);
+            BrowserPage.begin(number);
             while (!BrowserPage.experiment(number, "en").contains("\"waiting\":\"\"")) {
                 BrowserPage.play(1e6, 1);
                 assertThat(BrowserPage.now()).as("the end of " + text).isLessThan(120e6);

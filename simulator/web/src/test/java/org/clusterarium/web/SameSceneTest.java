@@ -50,7 +50,7 @@ class SameSceneTest {
                 simulator.seek(moment * %3$d);
                 const still = JSON.parse(simulator.still(%4$d, %5$d, tongue, true, true)).svg;
                 const {say, why, story, current} = JSON.parse(simulator.sentences(tongue, false, false));
-                const news = story.slice(told, current + 1).map(line => line.text).join('/');
+                const news = story.slice(told, current + 1).filter(line => line.kind !== 'CLIENT').map(line => line.text).join('/');
                 told = current + 1;
                 lines.push([seed, moment, hash(still), hash(simulator.motion(false)), say, why, news].join('|'));
               }

@@ -17,16 +17,14 @@ public enum Browser {
     CHROMIUM("chromium") {
         @Override
         List<String> command(String program, Path profile, Path page) {
-            return List.of(
-                    program,
-                    "--headless=new",
-                    "--no-sandbox",
-                    "--disable-gpu",
-                    "--no-first-run",
-                    "--window-size=1280,800",
-                    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
-                    "--user-data-dir=" + profile,
-                    page.toUri().toString());
+            return chromium(program, profile, page, "1280,800");
+        }
+    },
+    /** Chromium in a window that is as narrow as it gets, where pages take their layout for phones. */
+    PHONE("chromium") {
+        @Override
+        List<String> command(String program, Path profile, Path page) {
+            return chromium(program, profile, page, "390,844");
         }
     },
     FIREFOX("firefox-esr") {
@@ -86,6 +84,19 @@ public enum Browser {
 
     abstract List<String> command(String program, Path profile, Path page);
 
+    private static List<String> chromium(String program, Path profile, Path page, String size) {
+        return List.of(
+                program,
+                "--headless=new",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--no-first-run",
+                "--window-size=" + size,
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                "--user-data-dir=" + profile,
+                page.toUri().toString());
+    }
+
     /** Finds a program on the PATH; without it the test is skipped, or fails in CI. */
     public static String requireProgram(String program) {
         Optional<Path> found = TestServer.find(program);
@@ -97,7 +108,7 @@ public enum Browser {
      * Opens a page.
      *
      * @param html of the page
-     * @param script body of an asynchronous function that returns a text; starts when the page is ready
+     * @param script body of an asynchronous function that returns a text; starts when the page is ready, also after each reload
      * @param folder for the profile
      * @throws AssertionError if the page complained about anything
      */

@@ -49,7 +49,7 @@ public final class PageCommand extends SimulationCommand {
         Scenario scenario = scenario(true);
         InventedNames invented = InventedNames.of(scenario);
         Scenario shown = names.replaces("page", invented.realNames()) ? invented.in(scenario) : scenario;
-        AtomicFile.publish(file, WebPage.of(shown, kind(isJavaScript)));
+        AtomicFile.publish(file, WebPage.withLessonsBeside(file, WebPage.of(shown, kind(isJavaScript))));
         return saved(console, file);
     }
 

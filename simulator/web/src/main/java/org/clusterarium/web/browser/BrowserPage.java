@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.clusterarium.model.lesson.KeyClient;
+import org.clusterarium.model.lesson.PictureChoice;
 import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.virtual.VirtualRun;
 import org.clusterarium.views.lesson.ExperimentWords;
@@ -83,10 +84,7 @@ public final class BrowserPage {
     /** Presses a button of the latest scene. If a past moment is shown, the run forks there. */
     @JSExport
     public static void press(String id) {
-        OPEN.getFirst().picture().faultOf(id).ifPresent(fault -> {
-            player().prepareMove();
-            lab().deployment().inject(fault);
-        });
+        picture().faultOf(id).ifPresent(fault -> player().act(PageMove.Kind.FAULT, PageMove.detailsOf(fault)));
     }
 
     /** Lets the client send a line such as {@code SET cart 3}; false if the client does not accept the line. */
@@ -95,23 +93,20 @@ public final class BrowserPage {
         if (!KeyClient.accepts(line)) {
             return false;
         }
-        player().prepareMove();
-        KeyClient.send(lab().deployment(), line);
+        player().act(PageMove.Kind.SEND, line);
         return true;
     }
 
     /** Exports {@link PagePicture#still} to the page's script. Sizes are pixels. */
     @JSExport
     public static String still(double width, double height, String language, boolean hasButtons, boolean isExact) {
-        return OPEN.getFirst()
-                .picture()
-                .still(new Viewport(width, height, locale(language), hasButtons, false), isExact);
+        return picture().still(new Viewport(width, height, locale(language), hasButtons, false), isExact);
     }
 
     /** Exports {@link PagePicture#motion} to the page's script. */
     @JSExport
     public static String motion(boolean reducesMotion) {
-        return OPEN.getFirst().picture().motion(reducesMotion);
+        return picture().motion(reducesMotion);
     }
 
     /** Exports {@link PageWords#json} to the page's script. */
@@ -126,23 +121,29 @@ public final class BrowserPage {
         return words(language).phases(width);
     }
 
-    /** Begins an experiment in the present, written as in lessons; returns its number. */
+    /** Exports {@link PageLab#define} to the page's script. */
     @JSExport
-    public static int begin(String text) {
-        player().seek(Long.MAX_VALUE);
-        return lesson().begin(text);
+    public static void define(int page, String experiment) {
+        lab().define(page, experiment);
     }
 
-    /** Goes on with an experiment that waits for something. */
+    /** Exports {@link PageLesson#begin} to the page's script. */
     @JSExport
-    public static void skip(int number) {
-        lesson().skip(number);
+    public static void begin(int page) {
+        lesson().begin(page);
+    }
+
+    /** Goes on with the experiment that waits for something. */
+    @JSExport
+    public static void skip() {
+        player().seek(Long.MAX_VALUE);
+        lab().act(PageMove.Kind.SKIP, "");
     }
 
     /** Exports {@link PageLesson#experiment} to the page's script. */
     @JSExport
-    public static String experiment(int number, String language) {
-        return lesson().experiment(number, locale(language));
+    public static String experiment(int page, String language) {
+        return lesson().experiment(page, locale(language));
     }
 
     /** Exports {@link PageLesson#commands} to the page's script. */
@@ -153,21 +154,110 @@ public final class BrowserPage {
 
     /** Exports {@link PageLesson#challenge} to the page's script. */
     @JSExport
-    public static String challenge(String text, double since, String language) {
-        return lesson().challenge(text, clock(since), locale(language));
+    public static String challenge(int page, String text, String language) {
+        return lesson().challenge(page, text, locale(language));
     }
 
-    /** Exports {@link PageLesson#follow} to the page's script. */
+    /** Lets a replica follow a master; both by their ids. */
     @JSExport
     public static void follow(String replica, String master) {
-        player().prepareMove();
-        lesson().follow(replica, master);
+        player().act(PageMove.Kind.FOLLOW, replica + " " + master);
     }
 
-    /** Exports {@link PageLesson#judge} to the page's script. */
+    /** Asks for a verdict on the challenge of a page. */
     @JSExport
-    public static String judge(String text, double since, String language) {
-        return lesson().judge(text, clock(since), locale(language));
+    public static void check(int page) {
+        lab().act(PageMove.Kind.CHECK, Integer.toString(page));
+    }
+
+    /** Exports {@link PageLesson#verdict} to the page's script. */
+    @JSExport
+    public static String verdict(int page, String text, String language) {
+        return lesson().verdict(page, text, locale(language));
+    }
+
+    /** Exports {@link PageLesson#tryAgain} to the page's script. */
+    @JSExport
+    public static void tryAgain() {
+        lesson().tryAgain();
+    }
+
+    /** Exports {@link PageDrag#hasSlotsAt} to the page's script, for the latest scene. */
+    @JSExport
+    public static boolean hasSlotsAt(double x, double y) {
+        return PageDrag.hasSlotsAt(picture().scene(), x, y);
+    }
+
+    /** The pointer goes down at a point of the latest scene. */
+    @JSExport
+    public static void grab(double x, double y) {
+        picture().drag().press(picture().scene(), x, y);
+    }
+
+    /** The pointer moves while it is down. */
+    @JSExport
+    public static void drag(double x, double y) {
+        picture().drag().move(picture().scene(), x, y);
+    }
+
+    /** The pointer goes up; returns the name of a {@link PageDrag.Drop}. */
+    @JSExport
+    public static String drop() {
+        return picture().drag().drop().name();
+    }
+
+    /** The browser has taken the pointer away. */
+    @JSExport
+    public static void cancelDrag() {
+        picture().drag().cancel();
+    }
+
+    /** Sets how the picture shows the lab, in the lines of a {@link PictureChoice}. */
+    @JSExport
+    public static void choose(String lines) {
+        picture().choose(PictureChoice.read(lines, 1));
+    }
+
+    /**
+     * The part of the address that the simulator keeps, as JSON. To open it again, pass {@code run} to {@link #open}, {@code moves} to {@link #repeat},
+     * {@code at} to {@link #seek}, {@code shown} to {@link #show} and {@code picture} to {@link #choose}.
+     */
+    @JSExport
+    public static String address() {
+        return new JsonText()
+                .begin('{')
+                .put("picture", picture().choice().text())
+                .put("at", (long) now())
+                .put("shown", player().place())
+                .put("moves", PageMove.write(lab().moves()))
+                .put("run", ScenarioText.line(lab().scenario()))
+                .end('}')
+                .toString();
+    }
+
+    /** Takes moves, which are made again as time goes by. */
+    @JSExport
+    public static void repeat(String moves) {
+        lab().repeat(PageMove.read(moves));
+    }
+
+    /** Exports {@link PagePlayer#show} to the page's script. */
+    @JSExport
+    public static void show(String place) {
+        player().show(place);
+    }
+
+    /** Makes a moment the present, and discards all later events. */
+    @JSExport
+    public static void forkAt(double at) {
+        lab().forkAt(clock(at));
+        player().seek(Long.MAX_VALUE);
+    }
+
+    /** When the first event of the scenario happens; 0 if it has none. */
+    @JSExport
+    public static double firstEvent() {
+        return lab().firstScheduledMicros() - lab().startMicros();
     }
 
     @JSExport
@@ -217,6 +307,10 @@ public final class BrowserPage {
 
     private static PagePlayer player() {
         return OPEN.getFirst().player();
+    }
+
+    private static PagePicture picture() {
+        return OPEN.getFirst().picture();
     }
 
     private static PageLesson lesson() {

@@ -1,36 +1,73 @@
 package org.clusterarium.web.browser;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.model.trace.TraceEvent;
-import org.clusterarium.model.watch.Origin;
 import org.clusterarium.simulator.engine.VirtualClock;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.twin.ScenarioText;
-import org.clusterarium.simulator.virtual.VirtualExperiment;
 import org.clusterarium.simulator.virtual.VirtualLab;
-import org.clusterarium.simulator.workload.WriteCheck;
 import org.clusterarium.views.scene.Moment;
 
-/** The simulated deployment behind one web page, and the reader's actions on it. Times are microseconds of the simulation's clock. */
+/** The simulated deployment behind one web page: a function of a scenario, the reader's moves and the time. Times are microseconds of the simulation's clock. */
 final class PageLab {
-    private static final String NAME = "page";
-
     private final long startMicros;
+    private final Map<Integer, Experiment> experiments = new HashMap<>();
+    private final List<PageMove> moves = new ArrayList<>();
+    /** Moves that are repeated when their time comes. */
+    private final Deque<PageMove> pending = new ArrayDeque<>();
+
+    private Scenario scenario;
+    private PageRun run;
     private VirtualLab lab;
     private ShardHistory shards;
-    private WriteCheck writes;
-    private Optional<VirtualExperiment> experiment = Optional.empty();
 
-    PageLab(String scenario) {
-        lab = VirtualLab.form(new VirtualLab.Options(NAME, ScenarioText.read(scenario)));
-        shards = new ShardHistory(lab.timeline());
-        writes = new WriteCheck(lab::verifyWrites);
+    PageLab(String text) {
+        scenario = ScenarioText.read(text);
+        restart();
         startMicros = lab.nowMicros();
+    }
+
+    private void restart() {
+        run = new PageRun(scenario, this::experimentOf);
+        lab = run.lab();
+        shards = new ShardHistory(lab.timeline());
+    }
+
+    /** Sets the experiment of a lesson's page, to which moves can then refer. */
+    void define(int page, String text) {
+        experiments.put(page, Experiment.read(text, 1));
+    }
+
+    /** @throws IllegalArgumentException if that page has none */
+    Experiment experimentOf(int page) {
+        return Optional.ofNullable(experiments.get(page))
+                .orElseThrow(() -> new IllegalArgumentException("There is no experiment on page " + page));
+    }
+
+    /** The scenario without the reader's moves. */
+    Scenario scenario() {
+        return scenario;
+    }
+
+    /** The moves so far, in their order. */
+    List<PageMove> moves() {
+        return moves;
+    }
+
+    /** The current run; {@link #forkAt} may replace it. */
+    PageRun run() {
+        return run;
     }
 
     /** The current lab; {@link #forkAt} may replace it. */
@@ -52,13 +89,21 @@ final class PageLab {
     }
 
     Moment moment(long micros) {
-        return Moment.of(
+        Moment plain = Moment.of(
                 lab, micros, shards.at(lab.timeline().snapshotAt(micros).timeMicros()));
+        return run.transferAt(micros)
+                .map(one -> plain.with(
+                        plain.firstMasters(),
+                        plain.hostOrder(),
+                        plain.findings(),
+                        plain.nodeTimeoutMillis(),
+                        one.remaining(plain.snapshot())))
+                .orElse(plain);
     }
 
     /** The time of the scenario's last scheduled event. */
     private long lastScheduledMicros() {
-        List<Scenario.Moment> moments = lab.scenario().moments();
+        List<Scenario.Moment> moments = scenario.moments();
         return moments.isEmpty()
                 ? startMicros
                 : VirtualClock.START_MICROS + moments.getLast().atMicros();
@@ -67,48 +112,71 @@ final class PageLab {
     /** The time until which past or scheduled events may still have effects. */
     long timeoutMicros() {
         List<TraceEvent> events = lab.timeline().events(startMicros, Long.MAX_VALUE);
-        long last = experiment.filter(VirtualExperiment::isRunning).isPresent()
+        long last = run.isExperimenting() || run.transferAt(lab.nowMicros()).isPresent()
                 ? lab.nowMicros()
-                : Math.max(
-                        lastScheduledMicros(),
-                        events.isEmpty() ? startMicros : events.getLast().timeMicros());
-        return last + lab.scenario().stage().recoveryMillis() * 1_000;
+                : LongStream.of(
+                                lastScheduledMicros(),
+                                startMicros
+                                        + (moves.isEmpty() ? 0 : moves.getLast().atMicros()),
+                                events.isEmpty()
+                                        ? startMicros
+                                        : events.getLast().timeMicros())
+                        .reduce(startMicros, Math::max);
+        return last + scenario.stage().recoveryMillis() * 1_000;
     }
 
-    /** Simulates up to the given time. Experiments advance with each snapshot, so the run does not depend on the frames of the browser. */
+    /** When the scenario's first event happens; the start if it has none. */
+    long firstScheduledMicros() {
+        return scenario.moments().isEmpty()
+                ? startMicros
+                : VirtualClock.START_MICROS + scenario.moments().getFirst().atMicros();
+    }
+
+    /** Lets {@link #runTo} repeat the moves of an address. */
+    void repeat(List<PageMove> earlier) {
+        earlier.forEach(pending::addLast);
+    }
+
+    /** Simulates up to the given time. */
     void runTo(long micros) {
-        while (lab.nowMicros() < micros) {
-            long seenMicros = lab.latest().timeMicros();
-            if (lab.tryRunUntil(watched -> watched.latest().timeMicros() > seenMicros, micros - lab.nowMicros())) {
-                writes.startIfDue(lab.latest(), lab.timeline());
-                experiment.filter(VirtualExperiment::isRunning).ifPresent(VirtualExperiment::advance);
+        while (!pending.isEmpty() && startMicros + pending.getFirst().atMicros() <= micros) {
+            PageMove move = pending.removeFirst();
+            run.runTo(startMicros + move.atMicros());
+            act(move.kind(), move.details());
+        }
+        run.runTo(micros);
+    }
+
+    /** Makes a move now. */
+    void act(PageMove.Kind kind, String details) {
+        PageMove move = new PageMove(lab.nowMicros() - startMicros, kind, details);
+        run.carryOut(move);
+        moves.add(move);
+    }
+
+    /**
+     * Makes a moment the present. Later events, past or scheduled, are discarded, and so is an experiment that was running then. The past is simulated again
+     * from its moves, so that the address gives exactly this run.
+     */
+    void forkAt(long micros) {
+        pending.clear();
+        if (micros < lab.nowMicros() || lastScheduledMicros() > micros) {
+            scenario = scenario.fork(micros - VirtualClock.START_MICROS, List.of(), false);
+            repeat(moves.stream()
+                    .filter(move -> startMicros + move.atMicros() < micros)
+                    .toList());
+            moves.clear();
+            restart();
+            runTo(micros);
+            if (run.isExperimenting()) {
+                act(PageMove.Kind.STOP, "");
             }
         }
     }
 
-    /** Forks the run at a moment, which becomes the present. Later events, past or scheduled, are discarded. */
-    void forkAt(long micros) {
-        if (micros < lab.nowMicros() || lastScheduledMicros() > micros) {
-            Scenario other = lab.scenario().fork(micros - VirtualClock.START_MICROS, List.of(), false);
-            lab = VirtualLab.form(new VirtualLab.Options(NAME, other, Optional.of(new Origin(lab, micros))));
-            shards = new ShardHistory(lab.timeline());
-            writes = new WriteCheck(lab::verifyWrites);
-            experiment = Optional.empty();
-        }
-        // advance by a microsecond, so that the events of this one come first, as they will in a replay
-        lab.runFor(1);
-    }
-
-    /** Begins a lesson's experiment now; it advances only as simulated time does. */
-    VirtualExperiment begin(String text) {
-        VirtualExperiment begun = new VirtualExperiment(Experiment.read(text, 1), lab);
-        experiment = Optional.of(begun);
-        return begun;
-    }
-
     /** The result of the latest experiment; empty if it had not finished at that time, or if something else has happened since. */
     Optional<ExperimentRun.Result> resultAt(long micros) {
-        return experiment.flatMap(latest -> latest.resultAt(micros));
+        return run.experiment(run.latestPage()).flatMap(latest -> latest.resultAt(micros));
     }
 
     /** All events but messages, as text, to compare two runs. */

@@ -11,13 +11,11 @@ import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.lesson.NodeReferences;
-import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Origin;
 import org.clusterarium.simulator.virtual.ChallengeJudge;
 import org.clusterarium.simulator.virtual.VirtualExperiment;
 import org.clusterarium.simulator.virtual.VirtualLab;
-import org.clusterarium.simulator.virtual.VirtualTerminal;
 import org.clusterarium.views.lesson.ChallengeWords;
 import org.clusterarium.views.lesson.ExperimentWords;
 import org.clusterarium.views.lesson.TerminalText;
@@ -27,38 +25,37 @@ import org.clusterarium.views.words.NodeNames;
 final class PageLesson {
     private final PageLab lab;
     private final PagePlayer player;
-    private final List<Begun> begun = new ArrayList<>();
-
-    private record Begun(boolean disturbs, VirtualExperiment experiment) {}
+    private List<Object> judged = List.of();
+    private Optional<Challenge.Verdict> latestVerdict = Optional.empty();
 
     PageLesson(PageLab lab, PagePlayer player) {
         this.lab = lab;
         this.player = player;
     }
 
-    /** Returns the number of the experiment. */
-    int begin(String text) {
-        begun.add(new Begun(Experiment.read(text, 1).disturbs(), lab.begin(text)));
-        return begun.size() - 1;
+    /** Begins the experiment of a page in the present. */
+    void begin(int page) {
+        player.seek(Long.MAX_VALUE);
+        lab.act(PageMove.Kind.BEGIN, Integer.toString(page));
     }
 
-    void skip(int number) {
-        begun.get(number).experiment().skip();
+    /** The state of a page's experiment as JSON: what it waits for, its commands with their output, and its outcome. It is {@code null} unless the run has that experiment. */
+    String experiment(int page, Locale language) {
+        return lab.run().experiment(page).map(one -> state(one, page, language)).orElse("null");
     }
 
-    /** An experiment's state as JSON: what it waits for, its commands with their output, and its outcome. */
-    String experiment(int number, Locale language) {
-        VirtualExperiment one = begun.get(number).experiment();
-        boolean disturbs = begun.get(number).disturbs();
+    private String state(VirtualExperiment one, int page, Locale language) {
+        boolean disturbs = lab.experimentOf(page).disturbs();
         ExperimentWords words = new ExperimentWords(language);
         // the picture of an election is some seconds behind the lab
         boolean isBehind = player.isLive()
                 && player.momentMicros()
                         < Math.min(player.messageMicros(), one.run().endMicros().orElse(0));
-        one.updateResult();
+
         Optional<ExperimentRun.Result> result = one.result().filter(any -> !isBehind);
         JsonText json = new JsonText().begin('{').put("done", result.isPresent());
-        json.put("problem", one.problem()).put("disturbs", disturbs);
+        json.put("problem", one.problem())
+                .put("isNews", disturbs && page == lab.run().latestPage());
         json.put("waiting", one.isRunning() || isBehind ? words.waiting(one.run()) : "");
         json.name("outcome").begin('[');
         result.filter(any -> disturbs).map(words::outcome).orElse(List.of()).forEach(json::value);
@@ -88,14 +85,22 @@ final class PageLesson {
         return json.end(']').toString();
     }
 
-    /** The moves since a moment of the lab's clock, and the nodes that the reader may place. */
-    String challenge(String text, long sinceMicros, Locale language) {
+    /** The moves of the attempt at a page's challenge, whether they were checked, and the nodes that the reader may place. */
+    String challenge(int page, String text, Locale language) {
+        long sinceMicros = lab.run().experimentEndMicros();
         Challenge challenge = Challenge.read(text, 1);
         DeploymentSnapshot now = lab.deployment().latest();
         NodeNames names = NodeNames.of(now);
         List<Fault> moves = Challenge.moves(lab.timeline(), sinceMicros);
         JsonText json =
                 new JsonText().begin('{').put("moves", new ChallengeWords(language).moves(challenge, moves, names));
+        json.put("isChecked", check(page).isPresent());
+        json.put(
+                "hasMoves",
+                !moves.isEmpty()
+                        || lab.moves().stream()
+                                .anyMatch(move -> move.kind() != PageMove.Kind.CHECK
+                                        && lab.startMicros() + move.atMicros() >= sinceMicros));
         json.name("nodes").begin('[');
         now.topology().nodes().stream()
                 .filter(any -> challenge.allowsReplicate())
@@ -108,20 +113,34 @@ final class PageLesson {
         return json.end(']').end('}').toString();
     }
 
-    /** Lets a replica follow a master; both by their ids. */
-    void follow(String replica, String master) {
-        ClusterTopology topology = lab.deployment().latest().topology();
-        new VirtualTerminal(lab.deployment())
-                .type(Challenge.replicate(
-                        topology.node(new NodeId(replica)).orElseThrow(),
-                        topology.node(new NodeId(master)).orElseThrow()));
+    /** Takes back all moves of the attempt at a challenge. */
+    void tryAgain() {
+        lab.forkAt(lab.run().experimentEndMicros());
+        player.seek(Long.MAX_VALUE);
     }
 
-    /** The simulator's verdict on the moves since a moment of the lab's clock. */
-    String judge(String text, long sinceMicros, Locale language) {
+    /** The check of a page's challenge, unless the reader has done something since: a verdict about earlier moves says nothing. */
+    private Optional<PageMove> check(int page) {
+        return lab.moves().isEmpty()
+                ? Optional.empty()
+                : Optional.of(lab.moves().getLast())
+                        .filter(last -> last.kind() == PageMove.Kind.CHECK && last.page() == page);
+    }
+
+    /** The simulator's verdict on a challenge that {@link #challenge} calls checked. The first call can take some seconds. */
+    String verdict(int page, String text, Locale language) {
         VirtualLab played = lab.deployment();
-        Challenge.Verdict verdict = ChallengeJudge.judge(
-                Challenge.read(text, 1), played.scenario(), new Origin(played, played.nowMicros()), sinceMicros);
+        long checkedMicros = lab.startMicros() + check(page).orElseThrow().atMicros();
+        List<Object> attempt = List.of(played, checkedMicros);
+        if (!attempt.equals(judged)) {
+            latestVerdict = Optional.of(ChallengeJudge.judge(
+                    Challenge.read(text, 1),
+                    played.scenario(),
+                    new Origin(played, checkedMicros),
+                    lab.run().experimentEndMicros()));
+            judged = attempt;
+        }
+        Challenge.Verdict verdict = latestVerdict.orElseThrow();
         JsonText json = new JsonText().begin('{').put("solved", verdict instanceof Challenge.Verdict.Solved);
         json.name("sentences").begin('[');
         new ChallengeWords(language)

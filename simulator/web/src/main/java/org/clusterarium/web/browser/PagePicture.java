@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.lesson.PictureChoice;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.views.scene.Focus;
 import org.clusterarium.views.scene.LiveScene;
@@ -24,12 +25,32 @@ final class PagePicture {
     private final PageLab lab;
     private final PagePlayer player;
     private final MessageSource messages = new MessageSource();
+    private final PageDrag drag;
+    private PictureChoice choice = PictureChoice.DEFAULT;
     private List<Object> cacheKey = List.of();
     private Optional<LiveScene> scene = Optional.empty();
 
     PagePicture(PageLab lab, PagePlayer player) {
         this.lab = lab;
         this.player = player;
+        drag = new PageDrag(lab, player);
+    }
+
+    PageDrag drag() {
+        return drag;
+    }
+
+    PictureChoice choice() {
+        return choice;
+    }
+
+    void choose(PictureChoice wanted) {
+        choice = wanted;
+    }
+
+    /** The scene of the last call of {@link #still}. */
+    LiveScene scene() {
+        return scene.orElseThrow();
     }
 
     /**
@@ -43,6 +64,8 @@ final class PagePicture {
         long tick = changesAlways ? now : now / TICK_MICROS * TICK_MICROS;
         List<Object> key = List.of(
                 viewport,
+                choice,
+                drag.selected(),
                 lab.timeline(),
                 tick,
                 lab.timeline().events(tick, now + 1).size());
@@ -51,7 +74,8 @@ final class PagePicture {
         }
         cacheKey = key;
         // only the box of a host has buttons, and a page has no other way to cause a fault
-        LiveScene made = new LiveScene(lab.moment(now), Focus.NONE.groupedByHost(), viewport);
+        LiveScene made =
+                new LiveScene(lab.moment(now), Focus.NONE.groupedByHost().withSlots(drag.selected()), viewport);
         scene = Optional.of(made);
         JsonText json = new JsonText().begin('{').put("svg", SceneSvg.of(made));
         json.name("switches").begin('[');
@@ -67,6 +91,7 @@ final class PagePicture {
         boolean isPower = one.kind() == Switch.Kind.KILL || one.kind() == Switch.Kind.BOOT;
         json.begin('{')
                 .put("id", id(one))
+                .put("host", one.host())
                 .put("icon", isPower ? "power" : reconnects(one) ? "join" : "cut")
                 .put("text", isPower ? texts.get("switch." + one.kind()) : "")
                 .put("label", new FaultWords(texts.locale()).of(fault))
@@ -116,12 +141,16 @@ final class PagePicture {
      */
     String motion(boolean reducesMotion) {
         Motion motion = new Motion(scene.orElseThrow(), player.momentMicros());
+        if (!reducesMotion) {
+            motion.addMigratingKeys();
+        }
         motion.addFollowedKey();
         messages.addTo(
                 motion,
                 lab.timeline(),
                 player.messageMicros(),
                 new MessageSource.DisplayOptions(Optional.empty(), Set.of(), reducesMotion));
+        drag.addTo(motion);
         return SceneSvg.of(motion);
     }
 }

@@ -3,8 +3,9 @@ package org.clusterarium.web.browser;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.clusterarium.views.chaos.ExplainedSteps;
-import org.clusterarium.views.chaos.Narrator;
 import org.clusterarium.views.scene.SlowMotion;
 import org.clusterarium.views.scene.StepPace;
 import org.clusterarium.views.timeline.TimelineViewModel;
@@ -15,7 +16,7 @@ final class PagePlayer {
 
     private final PageLab lab;
     private final ExplainedSteps explained = new ExplainedSteps();
-    private final Narrator narrator = new Narrator(Locale.ENGLISH);
+    private final PageStory story;
     private StepPace pace;
     private long momentMicros;
     private long messageMicros;
@@ -24,6 +25,7 @@ final class PagePlayer {
 
     PagePlayer(PageLab lab) {
         this.lab = lab;
+        story = new PageStory(lab, Locale.ENGLISH);
         momentMicros = lab.nowMicros();
         messageMicros = momentMicros;
         pace = new StepPace(momentMicros);
@@ -97,18 +99,55 @@ final class PagePlayer {
         chosenLine = -1;
     }
 
-    /** Prepares for an action of the reader. If a past moment is shown, the run forks there. */
-    void prepareMove() {
+    /** All that says which moment is shown, for the address of the page. */
+    String place() {
+        return LongStream.of(
+                        momentMicros - lab.startMicros(),
+                        messageMicros - momentMicros,
+                        isLive ? 1 : 0,
+                        chosenLine + 1,
+                        pace.pausedStep().map(step -> step.index() + 1).orElse(0))
+                .mapToObj(Long::toString)
+                .collect(Collectors.joining("."));
+    }
+
+    /**
+     * Shows a {@link #place} of the run again.
+     *
+     * @throws IllegalArgumentException if the text is no place
+     */
+    void show(String place) {
+        if (!place.matches("[0-9]{1,12}\\.-?[0-9]{1,8}\\.[01]\\.[0-9]{1,6}\\.[0-9]{1,2}")) {
+            throw new IllegalArgumentException("This is no moment of a run: " + place);
+        }
+        String[] numbers = place.split("\\.", -1);
+        seek(lab.startMicros() + Long.parseLong(numbers[0]));
+        messageMicros = momentMicros + Long.parseLong(numbers[1]);
+        isLive = numbers[2].equals("1");
+        chosenLine = Integer.parseInt(numbers[3]) - 1;
+        int steps = Integer.parseInt(numbers[4]);
+        if (steps > 0) {
+            pace = new StepPace(momentMicros);
+        }
+        for (int i = 0; i < steps; i++) {
+            pace.endPause();
+            pace.advance(() -> explained.since(lab.timeline(), pace.lastStepMicros()), momentMicros, 0);
+        }
+    }
+
+    /** Makes a move of the reader. If a past moment is shown, the run forks there. */
+    void act(PageMove.Kind kind, String details) {
         boolean isPausedAtStep = isLive && pace.pausedStep().isPresent();
         lab.forkAt(isLive ? lab.nowMicros() : momentMicros);
         if (!isLive || (!isPausedAtStep && momentMicros == messageMicros)) {
             seek(lab.nowMicros());
             pace = new StepPace(momentMicros);
         }
+        lab.act(kind, details);
     }
 
     /** The line that the moment has reached last, from 0; -1 before the first. */
-    int currentLine(List<Narrator.Line> lines) {
+    int currentLine(List<PageStory.Line> lines) {
         return chosenLine >= 0
                 ? chosenLine
                 : (int) lines.stream()
@@ -119,22 +158,18 @@ final class PagePlayer {
 
     /** Goes to the line before (-1) or after (1) the current one. */
     void step(int lines) {
-        goTo(currentLine(lines()) + lines);
+        goTo(currentLine(story.lines()) + lines);
     }
 
     /** Goes to a line of the story, from 0. If the story is still shorter, the simulation runs on until the line appears or nothing more can happen. */
     void goTo(int line) {
-        for (long end = lab.timeoutMicros(); line >= lines().size() && lab.nowMicros() < end; ) {
+        for (long end = lab.timeoutMicros(); line >= story.lines().size() && lab.nowMicros() < end; ) {
             lab.runTo(lab.nowMicros() + SEARCH_STEP_MICROS);
         }
-        List<Narrator.Line> lines = lines();
+        List<PageStory.Line> lines = story.lines();
         boolean isThere = line >= 0 && line < lines.size();
         long startOrEnd = line < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
         seek(isThere ? lines.get(line).timeMicros() : startOrEnd);
         chosenLine = isThere ? line : -1;
-    }
-
-    private List<Narrator.Line> lines() {
-        return narrator.lines(lab.timeline(), lab.startMicros());
     }
 }

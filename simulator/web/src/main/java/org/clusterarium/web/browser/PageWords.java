@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.lesson.KeyClient;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.chaos.MomentSentence;
@@ -26,27 +27,14 @@ final class PageWords {
     private final PagePlayer player;
     private final Locale language;
     private final Narrator narrator;
-    private List<Object> cacheKey = List.of();
-    private List<Narrator.Line> lines = List.of();
+    private final PageStory story;
 
     PageWords(PageLab lab, PagePlayer player, Locale language) {
         this.lab = lab;
         this.player = player;
         this.language = language;
         narrator = new Narrator(language);
-    }
-
-    /** The lines of the story. They are cached and rebuilt only after new events. */
-    private List<Narrator.Line> lines() {
-        long lastMicros = lab.timeline().snapshotAt(Long.MAX_VALUE).timeMicros();
-        boolean hasRecentEvents =
-                !lab.timeline().events(lastMicros - 1_000_000, Long.MAX_VALUE).isEmpty();
-        List<Object> key = List.of(lab.timeline(), lab.timeline().eventCount(), hasRecentEvents ? lastMicros : 0);
-        if (!key.equals(cacheKey)) {
-            cacheKey = key;
-            lines = narrator.lines(lab.timeline(), lab.startMicros());
-        }
-        return lines;
+        story = new PageStory(lab, language);
     }
 
     /**
@@ -56,8 +44,8 @@ final class PageWords {
      * @param showsResult whether the page of the lesson has the latest experiment
      */
     MomentSentence sentence(boolean isAsking, boolean showsResult) {
-        if (player.chosenLine() >= 0 && player.chosenLine() < lines().size()) {
-            return narrator.say(lines().get(player.chosenLine()).sentence());
+        if (player.chosenLine() >= 0 && player.chosenLine() < story.lines().size()) {
+            return story.lines().get(player.chosenLine()).large();
         }
         MomentSentence usual = narrator.say(lab.timeline(), player.momentMicros(), player.explainedStep());
         return player.explainedStep().isPresent()
@@ -75,17 +63,17 @@ final class PageWords {
         JsonText json = new JsonText().begin('{').put("say", sentence.now()).put("why", sentence.next());
         json.put("live", player.isLive()).put("quiet", player.isLive() && lab.nowMicros() > lab.timeoutMicros());
         json.put("suggestion", KeyClient.suggestion(lab.deployment()));
+        json.put("hasSlots", lab.deployment().latest().topology().has(Capability.SLOTS));
         writeClient(json);
-        json.put("current", player.currentLine(lines())).name("story").begin('[');
+        json.put("current", player.currentLine(story.lines())).name("story").begin('[');
         // while the live view lags behind during an election, it must not reveal the result
-        lines().stream()
+        story.lines().stream()
                 .filter(line -> !player.isLive() || line.timeMicros() <= player.momentMicros())
-                .map(Narrator.Line::sentence)
                 .forEach(line -> json.begin('{')
                         .put("time", line.time())
                         .put("text", line.text())
                         .put("mood", line.mood().name())
-                        .put("kind", line.kind().name())
+                        .put("kind", line.kind())
                         .end('}'));
         return json.end(']').end('}').toString();
     }

@@ -47,7 +47,9 @@ final class PageTemplate {
                 .replace("/*STYLE*/", WebColours.css() + source("page.css") + source("lesson.css"))
                 .replace("/*RUNTIME*/", runtime)
                 .replace("/*KIND*/", kind)
-                .replace("/*SCRIPT*/", source("picture.js") + source("lesson.js") + source("page.js"))
+                .replace(
+                        "/*SCRIPT*/",
+                        source("address.js") + source("picture.js") + source("lesson.js") + source("page.js"))
                 .replace("/*CODE*/", packed(Files.readAllBytes(code)));
     }
 

@@ -24,7 +24,9 @@ class PageLessonTest {
 
     private static String play(PageLab lab, String text, long frameMicros) {
         PageLesson lesson = new PageLesson(lab, new PagePlayer(lab));
-        int number = lesson.begin(text);
+        int number = lab.moves().size();
+        lab.define(number, text);
+        lesson.begin(number);
         long end = lab.nowMicros() + 60_000_000;
         while (!lesson.experiment(number, Locale.ENGLISH).contains("\"waiting\":\"\"")) {
             assertThat(lab.nowMicros())
@@ -56,7 +58,9 @@ class PageLessonTest {
     void writesThatAreCountedAfterTheEndJoinTheOutcome() {
         PageLab lab = lab(SIX);
         PageLesson lesson = new PageLesson(lab, new PagePlayer(lab));
-        int number = lesson.begin("wait 3\nkill host01\nempty host01\nboot host01");
+        int number = 0;
+        lab.define(number, "wait 3\nkill host01\nempty host01\nboot host01");
+        lesson.begin(number);
         lab.runTo(lab.nowMicros() + 3_500_000);
         assertThat(lesson.experiment(number, Locale.ENGLISH))
                 .contains("What happened")
