@@ -27,5 +27,6 @@ module org.clusterarium.model {
     exports org.clusterarium.model.topology;
     exports org.clusterarium.model.text;
     exports org.clusterarium.model.trace;
+    exports org.clusterarium.model.news;
     exports org.clusterarium.model.watch;
 }

@@ -1,6 +1,8 @@
 package org.clusterarium.model.recording;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.Timeline;
@@ -47,7 +49,9 @@ public record Recording(
                 fromMicros,
                 toMicros,
                 timeline.snapshots(first, end),
-                timeline.events(fromMicros, end),
+                Stream.concat(timeline.events(fromMicros, end).stream(), timeline.beliefs(fromMicros, end).stream())
+                        .sorted(Comparator.comparingLong(TraceEvent::timeMicros))
+                        .toList(),
                 timeline.traffic(fromMicros, end));
     }
 

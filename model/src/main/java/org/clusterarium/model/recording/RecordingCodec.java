@@ -22,9 +22,9 @@ import org.clusterarium.model.trace.TraceEvent;
 
 /** Writes and reads recording files. Topologies and stretches are stored as changes from the previous snapshot. Bus connections are left out. */
 public final class RecordingCodec {
-    /** Format 2 has the stretches. */
+    /** Format 2 has the stretches, and format 3 the changes of beliefs. */
     static final RecordFile<Saved> FILE =
-            new RecordFile<>("Recording", Saved.class, new TextLimits(300_000, 4_000_000, 5_000), 2);
+            new RecordFile<>("Recording", Saved.class, new TextLimits(300_000, 4_000_000, 5_000), 3);
 
     /** Limit of nodes in all snapshots together: a small file could describe enough changes to fill the memory. */
     private static final long MAX_NODES = 50_000_000;

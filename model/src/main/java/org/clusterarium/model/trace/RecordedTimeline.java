@@ -24,6 +24,9 @@ public final class RecordedTimeline implements Timeline {
     private final TimeRing<DeploymentSnapshot> snapshots;
     private final TurningPoints turningPoints = new TurningPoints();
     private final TimeRing<TraceEvent> events;
+    /** Apart from the events, which a single large failure would otherwise push out. */
+    private final TimeRing<TraceEvent.BeliefChanged> beliefs;
+
     private final TrafficCounter counter;
     private long endMicros;
     private volatile long revision;
@@ -41,6 +44,7 @@ public final class RecordedTimeline implements Timeline {
         traffic = new TimeRing<>(budget.trafficMessages(), TraceEvent.BusTraffic::timeMicros);
         snapshots = new TimeRing<>(budget.snapshots(), DeploymentSnapshot::timeMicros);
         events = new TimeRing<>(budget.events(), TraceEvent::timeMicros);
+        beliefs = new TimeRing<>(budget.events(), TraceEvent::timeMicros);
         counter = new TrafficCounter(budget.countedSeconds());
     }
 
@@ -49,6 +53,7 @@ public final class RecordedTimeline implements Timeline {
         RecordedTimeline copy = new RecordedTimeline();
         other.snapshots(Long.MIN_VALUE, untilMicros + 1).forEach(copy::append);
         other.events(Long.MIN_VALUE, untilMicros + 1).forEach(copy::append);
+        other.beliefs(Long.MIN_VALUE, untilMicros + 1).forEach(copy::append);
         other.traffic(Long.MIN_VALUE, untilMicros + 1).forEach(copy::append);
         return copy;
     }
@@ -70,13 +75,16 @@ public final class RecordedTimeline implements Timeline {
     }
 
     /**
-     * Drops all but the newest snapshots and bus messages, and the message counts from before these snapshots. Other events stay.
+     * Drops all but the newest snapshots, bus messages and changes of beliefs, and the message counts from before these snapshots. Other events stay.
      *
      * @param keptSnapshots at least 1
      */
     public synchronized void shrink(int keptSnapshots, int maxMessages) {
         while (snapshots.size() > keptSnapshots) {
             dropOldestSnapshot();
+        }
+        while (beliefs.size() > maxMessages) {
+            beliefs.removeOldest();
         }
         while (traffic.size() > maxMessages) {
             traffic.removeOldest();
@@ -92,6 +100,10 @@ public final class RecordedTimeline implements Timeline {
             traffic.add(message);
             counter.add(message);
             changed(message.receivedMicros().orElse(message.timeMicros()));
+        } else if (event instanceof TraceEvent.BeliefChanged change) {
+            beliefs.add(change);
+            changed(change.timeMicros());
+            return;
         } else {
             events.add(event);
             eventCount = eventCount + 1;
@@ -101,12 +113,12 @@ public final class RecordedTimeline implements Timeline {
         activityCount = activityCount + 1;
     }
 
-    /** The number of events so far, excluding bus messages. */
+    /** The number of events so far, excluding bus messages and changes of beliefs. */
     public long eventCount() {
         return eventCount;
     }
 
-    /** Sets the listener that runs for every event except bus messages. It runs on the appending thread and must not block. */
+    /** Sets the listener that runs for every event that {@link #eventCount} counts. It runs on the appending thread and must not block. */
     public void setOnEvent(Runnable listener) {
         onEvent = listener;
     }
@@ -183,6 +195,11 @@ public final class RecordedTimeline implements Timeline {
     @Override
     public synchronized List<TraceEvent> events(long fromMicros, long toMicros) {
         return events.between(fromMicros, toMicros);
+    }
+
+    @Override
+    public synchronized List<TraceEvent.BeliefChanged> beliefs(long fromMicros, long toMicros) {
+        return beliefs.between(fromMicros, toMicros);
     }
 
     @Override

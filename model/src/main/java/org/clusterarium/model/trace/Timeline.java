@@ -26,8 +26,11 @@ public interface Timeline {
     /** Snapshots with {@code from <= time < to}, in time order. */
     List<DeploymentSnapshot> snapshots(long fromMicros, long toMicros);
 
-    /** Events other than bus traffic with {@code from <= time < to}, in time order. */
+    /** Events other than bus traffic and changes of beliefs with {@code from <= time < to}, in time order. */
     List<TraceEvent> events(long fromMicros, long toMicros);
+
+    /** Changes of the nodes' beliefs with {@code from <= time < to}, in time order. */
+    List<TraceEvent.BeliefChanged> beliefs(long fromMicros, long toMicros);
 
     /** Bus messages sent with {@code from <= time < to}, in order of sending. */
     List<TraceEvent.BusTraffic> traffic(long fromMicros, long toMicros);

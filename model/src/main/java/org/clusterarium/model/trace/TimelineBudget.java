@@ -6,7 +6,7 @@ package org.clusterarium.model.trace;
  * @param trafficMessages bus messages; about 100 bytes each
  * @param snapshots deployment snapshots
  * @param nodes in all snapshots together; about three kilobytes each in a cluster of 300 servers
- * @param events other events
+ * @param events other events; as many changes of beliefs are kept beside them
  * @param countedSeconds seconds for which messages stay counted by type, longer than the messages themselves
  */
 public record TimelineBudget(int trafficMessages, int snapshots, int nodes, int events, int countedSeconds) {

@@ -10,6 +10,7 @@ import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * Something that happened in a deployment, at a moment of the deployment's clock (microseconds of Unix time; in a simulation, of
@@ -195,6 +196,45 @@ public sealed interface TraceEvent {
      * @param value empty if it does not have the key
      */
     record KeyCopy(NodeId node, Optional<NodeId> master, Optional<String> value) {}
+
+    /**
+     * A node or Sentinel of a lab has changed its table. Its core reports every such change, so the latest one tells what the process believes.
+     *
+     * @param holds whether the node believes it now. A suspicion holds while the subject is PFAIL or FAIL, or the node has a failure report about it
+     * @param bound the slots that have got the subject as their owner, or have lost their owner; empty for other kinds and for Sentinels
+     * @param reporters of a suspicion or a failure: the masters whose reports count, and the node itself if its own timeout has passed
+     * @param waitedMillis of a suspicion: how much of the node timeout has passed; 0 if the node waits for no reply
+     * @param carrier empty if no message has told the node anything new
+     */
+    @WireName("Belief")
+    record BeliefChanged(
+            long timeMicros,
+            NodeId node,
+            NewsKind kind,
+            NodeId subject,
+            boolean holds,
+            Optional<SlotSet> bound,
+            List<NodeId> reporters,
+            long waitedMillis,
+            Optional<Carrier> carrier)
+            implements TraceEvent {
+        /** Nodes of a larger cluster report no beliefs: one failure changes a belief of each node for each master. */
+        public static final int MAX_NODES = 128;
+
+        public BeliefChanged {
+            reporters = List.copyOf(reporters);
+        }
+
+        /** A change that concerns neither slots nor failure reports. */
+        public BeliefChanged(
+                long timeMicros, NodeId node, NewsKind kind, NodeId subject, boolean holds, Optional<Carrier> carrier) {
+            this(timeMicros, node, kind, subject, holds, Optional.empty(), List.of(), 0, carrier);
+        }
+
+        public SlotSet slots() {
+            return bound.orElse(SlotSet.EMPTY);
+        }
+    }
 
     /** Only recordings of format 1 have it. The stretches of the snapshots tell which slots are served. */
     @WireName("Coverage")

@@ -104,7 +104,7 @@ class RecordingCodecTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     garbage                                | 1 | this is no recording
-                    clusterarium-recording 3;              | 1 | a later release of Clusterarium wrote this recording
+                    clusterarium-recording 4;              | 1 | a later release of Clusterarium wrote this recording
                     clusterarium-recording 1;deployment a; | 3 | the text is cut off
                     HEADsnapshots 0                        | 5 | the line does not end
                     HEADsnapshots 0;events 1;              | 7 | the text is cut off

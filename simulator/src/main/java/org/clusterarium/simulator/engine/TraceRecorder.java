@@ -4,6 +4,7 @@ import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.protocol.bus.BusCodec;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
+import org.clusterarium.model.trace.TraceEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,6 +127,9 @@ public final class TraceRecorder implements SimulationObserver {
             case Effect.Exit exit -> hash.add(115).add(exit.code());
             case Effect.Sleep sleep -> hash.add(116).add(sleep.micros());
             case Effect.Log log -> hash.add(117).add(log.text());
+            case Effect.Trace(TraceEvent.BeliefChanged change) -> {
+                // It follows from the inputs, and is no part of the run.
+            }
             case Effect.Trace trace -> hash.add(118).add(trace.event().toString());
         }
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.clusterarium.embeddednode.driver.NodeTap.BusEnd;
 import org.clusterarium.embeddednode.protocol.bus.BusCodec;
+import org.clusterarium.embeddednode.protocol.bus.BusContents;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.RecordedTimeline;

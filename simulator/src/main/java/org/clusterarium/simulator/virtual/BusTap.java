@@ -11,6 +11,7 @@ import java.util.function.Function;
 import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.core.Input;
 import org.clusterarium.embeddednode.protocol.bus.BusCodec;
+import org.clusterarium.embeddednode.protocol.bus.BusContents;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.text.Records;
@@ -22,7 +23,6 @@ import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.engine.SimulationObserver;
-import org.clusterarium.simulator.lab.BusContents;
 
 /** Records a simulation into a timeline: bus messages with sender and receiver, process changes, and the nodes' trace events. */
 final class BusTap implements SimulationObserver {

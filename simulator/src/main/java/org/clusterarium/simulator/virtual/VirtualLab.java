@@ -214,6 +214,10 @@ public final class VirtualLab implements Deployment, Lab {
         return run.scenario();
     }
 
+    Simulation simulation() {
+        return simulation;
+    }
+
     /** Lets virtual time go by. */
     public void runFor(long micros) {
         run.runFor(micros);

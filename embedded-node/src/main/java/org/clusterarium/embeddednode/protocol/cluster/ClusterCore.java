@@ -71,6 +71,7 @@ public final class ClusterCore implements ClusterService {
         description = new NodeDescription(state);
         migrations = new SlotMigrations(state, epochs, sender);
         myself.run();
+        state.beliefs.start();
     }
 
     private MessageHandlers handlers(ElectionVoting voting, SubscriberMessages subscribers) {

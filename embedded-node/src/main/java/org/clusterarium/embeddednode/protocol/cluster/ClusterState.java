@@ -18,6 +18,7 @@ import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.clusterarium.embeddednode.protocol.bus.GossipSubject;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.NewsKind;
 import org.clusterarium.model.trace.TraceEvent;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterState {
     final NodeEnvironment env;
     final Todo todo = new Todo();
+    final BeliefReports beliefs = new BeliefReports(this);
     final MessageCounters counters = new MessageCounters();
     final ElectionState election = new ElectionState();
     final ManualFailoverState manualFailover = new ManualFailoverState();
@@ -234,7 +236,12 @@ final class ClusterState {
         suspected = null;
         tally.forget(node);
         int reporter = reporter(node);
-        nodes.forEach(other -> other.removeFailReport(reporter));
+        for (KnownNode other : nodes) {
+            if (other.removeFailReport(reporter)) {
+                beliefs.suspicion(other, false);
+            }
+        }
+        beliefs.forgotten(node);
         node.evictFromQuietCache();
         index.remove(node);
         if (node.master != null) {
@@ -303,10 +310,16 @@ final class ClusterState {
 
     /** Binds slots at once: a cluster that forms or fails over hands out thousands with every message. */
     void assign(BitSet slots, KnownNode owner) {
+        assign(slots, owner, NewsKind.SLOTS);
+    }
+
+    /** @param news what observers are told */
+    void assign(BitSet slots, KnownNode owner, NewsKind news) {
         if (slots.isEmpty()) {
             return;
         }
-        clear(slots);
+        beliefs.assigning(slots, owner, news);
+        unbind(slots);
         boolean isFirst = owner.slotCount() == 0;
         owner.setOwned(slots, true);
         tally.count(owner);
@@ -320,6 +333,11 @@ final class ClusterState {
 
     /** Unbinds slots. */
     void clear(BitSet slots) {
+        unbind(slots);
+        beliefs.unassigned(slots);
+    }
+
+    private void unbind(BitSet slots) {
         for (int slot = slots.nextSetBit(0); slot >= 0; slot = slots.nextSetBit(slot + 1)) {
             KnownNode owner = owners[slot];
             if (owner != null && owner.ownsSlot(slot)) {

@@ -82,6 +82,14 @@ final class FailReports {
         return reported;
     }
 
+    /** Whether a reporter has a report that is not older than the given time. */
+    boolean has(int reporter, long notBeforeMillis) {
+        return reporter >= 0
+                && reporter < times.length
+                && times[reporter] != NONE
+                && millis(reporter) >= notBeforeMillis;
+    }
+
     boolean isEmpty() {
         return count == 0;
     }

@@ -25,6 +25,7 @@ final class FailureDetection {
         state.todo.updateState = true;
         state.log(LogLevel.DEBUG, "*** NODE " + node.id + " possibly failing");
         state.trace(new TraceEvent.Suspected(state.env.nowMicros(), node.id, state.myself.id, true));
+        state.beliefs.suspicion(node, false);
         if (state.isValkey() && state.myself.isMaster() && state.myself.slotCount() > 0) {
             // redis-server checks the quorum only when the next report arrives
             failByMajority(node);
@@ -33,8 +34,9 @@ final class FailureDetection {
 
     /** Records a master's report that the node is PFAIL or FAIL, and checks the quorum. */
     void reported(KnownNode node, KnownNode reporter) {
-        if (node.addFailReport(state.reporter(reporter), state.now(), validMillis())) {
+        if (node.addFailReport(state.reporter(reporter), state.now(), validMillis(state))) {
             state.logVerbose(() -> "Node " + reporter.id + " reported node " + node.id + " as not reachable.");
+            reportsChanged(node, true);
         }
         failByMajority(node);
     }
@@ -43,15 +45,30 @@ final class FailureDetection {
     void reportWithdrawn(KnownNode node, KnownNode reporter) {
         if (node.removeFailReport(state.reporter(reporter))) {
             state.logVerbose(() -> "Node " + reporter.id + " reported node " + node.id + " is back online.");
+            reportsChanged(node, false);
         }
     }
 
     /** Valid reports of masters about a node, our own opinion not included. */
     int reports(KnownNode node) {
-        return node.hasFailReports() ? node.failReports(state.now() - validMillis()) : 0;
+        if (!node.hasFailReports()) {
+            return 0;
+        }
+        int valid = node.failReports(state.now() - validMillis(state));
+        if (valid == 0) {
+            reportsChanged(node, false);
+        }
+        return valid;
     }
 
-    private long validMillis() {
+    /** Reports about a node that has failed already are no news. */
+    private void reportsChanged(KnownNode node, boolean hasMore) {
+        if (!node.isFailed()) {
+            state.beliefs.suspicion(node, hasMore);
+        }
+    }
+
+    static long validMillis(ClusterState state) {
         return REPORT_VALIDITY_TIMEOUTS * state.nodeTimeoutMillis();
     }
 
@@ -82,20 +99,28 @@ final class FailureDetection {
     }
 
     private void markFailed(KnownNode node, int reports, int needed) {
+        boolean wasSuspected = node.isSuspected();
+        boolean isNews = !wasSuspected && !node.hasFailReports();
         state.mark(node, BusFlags.PFAIL, false);
         state.mark(node, BusFlags.FAIL, true);
         node.failMillis = state.now();
         state.todo.saveAndUpdateState();
         state.todo.failover = true;
         state.trace(new TraceEvent.Failed(state.env.nowMicros(), node.id, state.myself.id, true, reports, needed));
+        if (!wasSuspected) {
+            state.beliefs.suspicion(node, isNews);
+        }
+        state.beliefs.failure(node, reports > 0);
     }
 
     /** The node answered us: PFAIL ends at once, FAIL only if no replica took over or will take over. */
     void answered(KnownNode node) {
+        state.beliefs.waiting(node, 0);
         if (node.isSuspected()) {
             state.mark(node, BusFlags.PFAIL, false);
             state.todo.saveAndUpdateState();
             state.trace(new TraceEvent.Suspected(state.env.nowMicros(), node.id, state.myself.id, false));
+            state.beliefs.suspicion(node, false);
         } else if (node.isFailed()) {
             undoFailure(node);
         }
@@ -115,6 +140,8 @@ final class FailureDetection {
             state.todo.saveAndUpdateState();
             state.trace(new TraceEvent.Failed(
                     state.env.nowMicros(), node.id, state.myself.id, false, 0, state.neededQuorum()));
+            state.beliefs.failure(node, false);
+            state.beliefs.suspicion(node, false);
         }
     }
 }

@@ -118,6 +118,11 @@ abstract class HeartbeatFields {
         return failReports != null && failReports.remove(reporter);
     }
 
+    /** See {@link FailReports#has}. */
+    final boolean hasFailReport(int reporter, long notBeforeMillis) {
+        return failReports != null && failReports.has(reporter, notBeforeMillis);
+    }
+
     /** Whether any master has said that the node is down, and did not take it back. */
     final boolean hasFailReports() {
         return failReports != null && !failReports.isEmpty();

@@ -3,9 +3,11 @@ package org.clusterarium.embeddednode.protocol.cluster;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.Carrier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,12 @@ final class KnownNode extends HeartbeatFields {
     long lastConnectMillis = NEVER;
     /** Last message of any kind from it. */
     long dataReceivedMillis;
+
+    /** The beginning of the node timeout that {@link BeliefReports} has reported; 0 for none. */
+    long awaitedSinceMillis;
+
+    /** The MEET that has begun our handshake with the node; empty if we have begun it ourselves. */
+    Optional<Carrier> meet = Optional.empty();
 
     long failMillis;
     /** When we last voted for one of its replicas. */

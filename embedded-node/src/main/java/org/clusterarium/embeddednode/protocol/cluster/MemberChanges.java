@@ -31,15 +31,16 @@ final class MemberChanges {
 
     /** Starts a handshake, under a temporary id, with an unknown node that sent MEET. */
     void metBy(BusAddress address) {
-        addHandshake(address, BusFlags.HANDSHAKE);
+        addHandshake(address, BusFlags.HANDSHAKE).meet = state.beliefs.carrier();
         state.todo.save();
     }
 
-    private void addHandshake(BusAddress address, int flags) {
+    private KnownNode addHandshake(BusAddress address, int flags) {
         NodeId temporary = new NodeId(state.env.random().nextHex(NodeId.LENGTH));
         KnownNode node = new KnownNode(temporary, flags, state.now());
         node.moveTo(address);
         state.add(node);
+        return node;
     }
 
     private static boolean isSameBusAddress(BusAddress one, BusAddress other) {
@@ -76,6 +77,7 @@ final class MemberChanges {
         state.mark(node, oneRole(senderFlags) & (BusFlags.MASTER | BusFlags.REPLICA), true);
         node.unheardSinceMillis = state.now();
         state.todo.save();
+        state.beliefs.joined(node);
     }
 
     /** Adds an unknown node from gossip as a member at once, unless it has no address or is on the blacklist. */
@@ -85,6 +87,7 @@ final class MemberChanges {
             KnownNode node = new KnownNode(id, oneRole(kept), state.now());
             node.moveTo(address);
             state.add(node);
+            state.beliefs.joined(node);
         }
     }
 

@@ -54,6 +54,8 @@ final class NodeCheckTimer {
         long silentMillis = Math.min(now - node.pingSentMillis(), now - node.dataReceivedMillis);
         if (silentMillis > timeout) {
             failures.suspect(node);
+        } else {
+            state.beliefs.waiting(node, silentMillis);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.clusterarium.embeddednode.protocol.cluster;
 
 import org.clusterarium.embeddednode.core.LogLevel;
+import org.clusterarium.model.trace.NewsKind;
 import org.clusterarium.model.trace.TraceEvent;
 
 /** Last phase of an election: this replica takes its master's place ({@code clusterFailoverReplaceYourMaster}). */
@@ -37,7 +38,7 @@ final class Promotion {
         }
         roles.becomeMaster(myself);
         state.env.replication().becomeMaster();
-        state.assign(former.slots().toBits(), myself);
+        state.assign(former.slots().toBits(), myself, NewsKind.MASTER);
         state.trace(new TraceEvent.Promoted(state.env.nowMicros(), myself.id, former.id, myself.configEpoch));
         state.election.requested = false;
         state.todo.saveDurably();

@@ -36,7 +36,9 @@ final class Reception {
                 observe(sender, identified.header());
             }
         }
+        state.beliefs.receiving(message);
         handlers.handle(new IncomingMessage<>(message, link, sender));
+        state.beliefs.receiving(null);
     }
 
     private @Nullable KnownNode sender(ClusterLink link, BusMessage message) {

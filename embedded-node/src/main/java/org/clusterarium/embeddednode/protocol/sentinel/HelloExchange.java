@@ -2,8 +2,10 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.trace.Carrier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,27 +64,35 @@ final class HelloExchange {
     }
 
     /** A message of a subscribed channel: {@code message}, channel, text. */
-    void received(List<NodeReply> message) {
+    void received(List<NodeReply> message, Instance via) {
         if (message.get(1).exact().equals(HelloMessage.CHANNEL)) {
-            received(message.get(2).exact());
+            received(message.get(2).exact(), via);
         }
     }
 
     /** Processes a hello message. Ignores malformed ones, our own, and those about a master that we do not monitor. */
-    void received(String text) {
+    void received(String text, @Nullable Instance via) {
         HelloMessage hello = HelloMessage.parse(text);
         MonitoredMaster master = hello == null ? null : sentinel.state.masters.get(hello.master());
         if (hello == null || master == null || hello.id().equals(sentinel.state.myId)) {
             return;
         }
+        boolean isStranger = !master.sentinels.containsKey(hello.id())
+                && sentinel.state.sentinels(hello.id()).isEmpty();
         KnownSentinel sender = sender(master, hello);
         sentinel.sawEpoch(hello.currentEpoch());
         if (sender == null) {
             return;
         }
         sender.helloReceivedAt = sentinel.now();
+        if (isStranger) {
+            sentinel.discoveries.sentinel(hello.id(), sentinel.discoveries.carrier(hello, via));
+        }
         if (master.configEpoch < hello.configEpoch()) {
+            // the channel may be that of the master, whose address is about to change
+            Optional<Carrier> carrier = sentinel.discoveries.carrier(hello, via);
             adoptNewerConfig(master, sender, hello);
+            sentinel.discoveries.master(master, carrier);
         }
     }
 
@@ -117,6 +127,7 @@ final class HelloExchange {
             if (other.address.isSameAs(address)) {
                 sentinel.events.notice("+sentinel-invalid-addr", other);
                 sentinel.state.sentinels(other.runId).forEach(register::forgetSentinel);
+                sentinel.discoveries.sentinel(other.runId, Optional.empty());
             }
         }
     }

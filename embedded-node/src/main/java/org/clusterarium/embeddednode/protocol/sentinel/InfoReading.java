@@ -1,7 +1,10 @@
 package org.clusterarium.embeddednode.protocol.sentinel;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.clusterarium.embeddednode.data.command.Arguments;
 import org.clusterarium.model.deployment.NodeReply;
@@ -53,11 +56,7 @@ final class InfoReading {
         });
         readRunId(server, fields.get("run_id"));
         if (server instanceof MonitoredMaster master) {
-            fields.forEach((name, value) -> {
-                if (REPLICA.matcher(name).matches()) {
-                    readReplica(master, value);
-                }
-            });
+            readReplicas(master, fields);
         } else if (server instanceof KnownReplica replica) {
             readOwnView(replica, fields);
         }
@@ -81,20 +80,31 @@ final class InfoReading {
         server.runId = runId;
     }
 
+    private void readReplicas(MonitoredMaster master, Map<String, String> fields) {
+        List<InstanceAddress> listed = new ArrayList<>();
+        List<KnownReplica> added = new ArrayList<>();
+        fields.forEach((name, value) -> {
+            InstanceAddress address = REPLICA.matcher(name).matches() ? replicaAddress(value) : null;
+            if (address != null && address.port() != 0) {
+                listed.add(address);
+                Optional.ofNullable(register.addReplica(master, address)).ifPresent(added::add);
+            }
+        });
+        for (KnownReplica replica : added) {
+            sentinel.events.notice("+slave", replica);
+            sentinel.configuration.changed();
+        }
+        sentinel.discoveries.found(master, listed, added);
+    }
+
     /** {@code ip=10.0.0.2,port=6379,state=online,…} */
-    private void readReplica(MonitoredMaster master, String value) {
+    private @Nullable InstanceAddress replicaAddress(String value) {
         Map<String, String> parts = new HashMap<>();
         for (String part : value.split(",")) {
             int equals = part.indexOf('=');
             parts.put(part.substring(0, Math.max(0, equals)), part.substring(equals + 1));
         }
-        InstanceAddress address =
-                register.resolvedOrName(parts.getOrDefault("ip", ""), (int) number(parts.get("port"), 0));
-        KnownReplica added = address == null || address.port() == 0 ? null : register.addReplica(master, address);
-        if (added != null) {
-            sentinel.events.notice("+slave", added);
-            sentinel.configuration.changed();
-        }
+        return register.resolvedOrName(parts.getOrDefault("ip", ""), (int) number(parts.get("port"), 0));
     }
 
     private void readOwnView(KnownReplica replica, Map<String, String> fields) {

@@ -1,6 +1,7 @@
 package org.clusterarium.embeddednode.protocol.sentinel;
 
 import java.util.List;
+import java.util.Optional;
 import org.clusterarium.embeddednode.core.HostFacts;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,7 @@ final class InstanceRegister {
 
     void forgetReplicas(MonitoredMaster master) {
         master.replicas.values().forEach(replica -> sentinel.connections.closeBoth(replica.link));
+        master.replicas.values().forEach(replica -> sentinel.discoveries.replica(replica, false));
         master.replicas.clear();
     }
 
@@ -109,7 +111,10 @@ final class InstanceRegister {
     }
 
     void forgetSentinels(MonitoredMaster master) {
-        List.copyOf(master.sentinels.values()).forEach(this::forgetSentinel);
+        for (KnownSentinel known : List.copyOf(master.sentinels.values())) {
+            forgetSentinel(known);
+            sentinel.discoveries.sentinel(known.runId, Optional.empty());
+        }
     }
 
     /** Applies the new address of a Sentinel to all other masters that it monitors. */

@@ -44,7 +44,8 @@ final class LinkKeeper {
     }
 
     private ServerConnection openConnection(Instance instance, String purpose) {
-        ServerConnection connection = sentinel.connections.open(instance.address, instance.link, hello::received);
+        ServerConnection connection = sentinel.connections.open(
+                instance.address, instance.link, message -> hello.received(message, instance));
         String[] login = login(instance);
         if (login.length > 0) {
             connection.send(reply -> {}, login);

@@ -41,6 +41,7 @@ final class MasterSwitch {
             KnownReplica replica = other.isSameAs(next) ? null : register.addReplica(master, other);
             if (replica != null) {
                 sentinel.events.notice("+slave", replica);
+                sentinel.discoveries.replica(replica, true);
             }
         }
         sentinel.configuration.changed();

@@ -29,6 +29,11 @@ final class MonitoredMaster extends WatchedServer {
     long lastAttemptAt;
 
     boolean delayLogged;
+
+    /** The address that {@link DiscoveryReports} has seen last; null before. */
+    @Nullable
+    InstanceAddress reportedAddress;
+
     /** When a new run id revealed a restart of the master, which may still be loading; 0 once it answers PONG. */
     long rebootedAt;
 

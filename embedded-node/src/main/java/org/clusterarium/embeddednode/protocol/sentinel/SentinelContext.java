@@ -13,6 +13,7 @@ final class SentinelContext {
     final SavedConfiguration configuration;
     final SentinelLinks connections;
     final Tilt tilt;
+    final DiscoveryReports discoveries;
     private final Set<MonitoredMaster> toDecide = new LinkedHashSet<>();
 
     SentinelContext(
@@ -26,6 +27,7 @@ final class SentinelContext {
         this.events = events;
         this.configuration = configuration;
         this.connections = connections;
+        this.discoveries = new DiscoveryReports(server, state);
         this.tilt = new Tilt(server, state.timings, events);
     }
 

@@ -92,6 +92,7 @@ public final class SentinelCore {
             state.myId = sentinel.server.random().nextHex(ID_LENGTH);
             sentinel.configuration.changed();
         }
+        sentinel.discoveries.start();
         sentinel.server.log(LogLevel.WARNING, "Sentinel ID is " + state.myId);
         state.masters
                 .values()
@@ -122,7 +123,7 @@ public final class SentinelCore {
 
     /** Handles a hello message that another Sentinel published directly to this one. */
     public void helloReceived(byte[] message) {
-        hello.received(new String(message, StandardCharsets.UTF_8));
+        hello.received(new String(message, StandardCharsets.UTF_8), null);
     }
 
     /** Begins a step, before its input is handled. */
@@ -172,6 +173,7 @@ public final class SentinelCore {
                 failovers.startIfNeeded(master);
                 failovers.advance(master);
                 questions.ask(master, false);
+                sentinel.discoveries.master(master, Optional.empty());
             }
         }
         sentinel.configuration.flush();

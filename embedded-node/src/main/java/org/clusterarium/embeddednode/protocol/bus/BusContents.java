@@ -1,12 +1,8 @@
-package org.clusterarium.simulator.lab;
+package org.clusterarium.embeddednode.protocol.bus;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.embeddednode.protocol.bus.BusFlags;
-import org.clusterarium.embeddednode.protocol.bus.BusHeader;
-import org.clusterarium.embeddednode.protocol.bus.BusMessage;
-import org.clusterarium.embeddednode.protocol.bus.Gossip;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.BusContent;
 
