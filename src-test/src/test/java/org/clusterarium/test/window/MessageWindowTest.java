@@ -58,7 +58,7 @@ class MessageWindowTest {
             Tooltip card = window.get(MessageWindowTest::card).orElseThrow();
             Pictures.write(window.get(() -> card.getScene().snapshot(null)), "message-card");
             assertThat(card.getText())
-                    .containsSubsequence("→", "Current epoch 6", "Slots", "5,46", "Gossip about", "bytes");
+                    .containsSubsequence("→", "5,46", "slots", "Current epoch 6", "Gossip about", "bytes");
             window.onFx(card::hide);
         }
     }

@@ -68,7 +68,9 @@ class WholeJobWindowTest {
         addAMasterAndRemoveIt();
 
         window.click("picture-kill-host02");
-        await("a ring fills around B", () -> actor("B").timer().isPresent());
+        await(
+                "a ring fills around A, which waits for B",
+                () -> actor("A").timer().isPresent());
         window.picture("job-killed");
         await(
                 "B2 is promoted",
@@ -155,7 +157,9 @@ class WholeJobWindowTest {
         await("the Sentinels ping", () -> kinds().contains(MessageKind.PING));
 
         window.click("picture-kill-host01");
-        await("a ring fills around A", () -> actor("A").timer().isPresent());
+        await(
+                "a ring fills around S2, which waits for A",
+                () -> actor("S2").timer().isPresent());
         await(
                 "a replica is promoted",
                 () -> Stream.of("A2", "A3").anyMatch(name -> actor(name).kind() == Actor.Kind.MASTER));

@@ -2,6 +2,7 @@ package org.clusterarium.views.scene;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -29,11 +30,13 @@ public record Actor(
         Phrase note,
         Optional<Timer> timer) {
 
-    /** Decides the shape: a disc, a ring or a square. */
+    /** Decides the shape: a disc, a ring, a square or a faint outline. */
     public enum Kind {
         MASTER,
         REPLICA,
-        SENTINEL
+        SENTINEL,
+        /** The node whose view is shown has never heard of it. */
+        UNKNOWN
     }
 
     /** One statement in a colour, in several wordings from the longest to the shortest. */
@@ -49,6 +52,14 @@ public record Actor(
             return wordings.getFirst();
         }
 
+        /** Returns a phrase whose longest wordings end in an addition. */
+        Phrase and(Phrase addition) {
+            return new Phrase(
+                    ink,
+                    Stream.concat(addition.wordings.stream().map(more -> text() + more), wordings.stream())
+                            .toList());
+        }
+
         boolean isTrouble() {
             return ink == Token.DANGER || ink == Token.WARN;
         }
@@ -60,6 +71,10 @@ public record Actor(
         double fraction(long nowMicros) {
             return Math.clamp((nowMicros - fromMicros) / (double) Math.max(1, lengthMicros), 0.0, 1.0);
         }
+    }
+
+    Actor with(Timer running, Phrase otherNote) {
+        return new Actor(id, name, address, kind, shard, isDown, slots, role, otherNote, Optional.of(running));
     }
 
     Token colour() {

@@ -16,7 +16,7 @@ import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Columns.Column;
 import org.clusterarium.views.scene.Layout.Grouping;
 
-/** Decides which nodes share a box, and in which order. Nothing in that order changes with a failover. */
+/** Decides which nodes share a box, and in which order. The masters that serve come first, and so stand in the upper row. */
 final class Arrangement {
     private static final double FOOTER = 40;
     private static final double LOW_FOOTER = 29;
@@ -31,12 +31,24 @@ final class Arrangement {
     private final Map<NodeId, Actor> actors;
     private final Comparator<Actor> order;
 
-    Arrangement(Moment moment, Map<NodeId, Actor> actors, RecentEvents events) {
+    private final Set<NodeId> masters;
+
+    /** @param masters those that count as serving */
+    Arrangement(Moment moment, Map<NodeId, Actor> actors, RecentEvents events, Set<NodeId> masters) {
         this.events = events;
         this.moment = moment;
         this.actors = actors;
-        order = Comparator.comparing((Actor actor) -> !moment.firstMasters().contains(actor.id()))
+        this.masters = masters;
+        order = Comparator.comparing((Actor actor) -> !masters.contains(actor.id()))
+
+                // in the order of their slots, so that their ribbons do not cross
+                .thenComparingInt(actor -> masters.contains(actor.id()) ? actor.shard() : 0)
                 .thenComparing(Actor::address, NodeAddress.BY_HOST_AND_PORT);
+    }
+
+    /** In a ring, a failover moves no node. */
+    Layout ring(Box area) {
+        return new Ring(new Arrangement(moment, actors, events, Set.of()).hosts(), area).layout();
     }
 
     Layout in(Box area, Focus focus) {
@@ -97,22 +109,26 @@ final class Arrangement {
                 .toList();
         List<Column> hosts = new ArrayList<>();
         for (HostStatus host : moment.snapshot().hosts()) {
+            List<NodeId> servers = Stream.concat(
+                            host.nodes().stream(),
+                            newcomers.stream()
+                                    .filter(one -> host.has(one.address()))
+                                    .map(Actor::id))
+                    .distinct()
+                    .flatMap(id -> Stream.ofNullable(actors.get(id)))
+                    .sorted(order)
+                    .map(Actor::id)
+                    .toList();
             hosts.add(new Column(
                     Optional.of(host),
                     sentinels.stream()
                             .filter(one -> host.has(one.address()))
                             .map(Actor::id)
                             .toList(),
-                    Stream.concat(
-                                    host.nodes().stream(),
-                                    newcomers.stream()
-                                            .filter(one -> host.has(one.address()))
-                                            .map(Actor::id))
-                            .distinct()
-                            .flatMap(id -> Stream.ofNullable(actors.get(id)))
-                            .sorted(order)
-                            .map(Actor::id)
-                            .toList()));
+                    servers,
+                    actors.size() > Layout.MAX_BY_HOST
+                            ? 0
+                            : (int) servers.stream().filter(masters::contains).count()));
         }
         hosts.sort(Comparator.comparingInt(column -> column.host()
                 .map(status -> moment.hostOrder().indexOf(status.host().address()))

@@ -33,10 +33,18 @@ final class Columns {
     private static final int MAX_TIERS = 6;
     private static final int MAX_ROWS = 10;
 
-    /** The nodes of one box. Its Sentinels get a row above its servers. */
-    record Column(Optional<HostStatus> host, List<NodeId> sentinels, List<NodeId> servers) {
+    /**
+     * The nodes of one box. Its Sentinels get a row above its servers.
+     *
+     * @param masters so many of the first servers share the upper row, so that no ribbon passes another master
+     */
+    record Column(Optional<HostStatus> host, List<NodeId> sentinels, List<NodeId> servers, int masters) {
+        Column(Optional<HostStatus> host, List<NodeId> sentinels, List<NodeId> servers) {
+            this(host, sentinels, servers, 0);
+        }
+
         int across(int rows) {
-            return Math.max(1, Math.max(sentinels.size(), Math.ceilDiv(servers.size(), rows)));
+            return Math.max(Math.max(1, masters), Math.max(sentinels.size(), Math.ceilDiv(servers.size(), rows)));
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.clusterarium.model.lesson.PictureChoice;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.HashSlot;
@@ -25,6 +26,7 @@ import org.clusterarium.model.watch.SlotReadings;
  * @param byHost whether 13 to 60 nodes are grouped by host instead of by shard
  * @param heat the slot readings for the heat map, if the user has requested them
  * @param reducesMotion whether ribbons jump instead of swinging
+ * @param turn how far the nodes have come on their way to the chosen layout; see {@link LayoutTurn}
  */
 public record Focus(
         Optional<NodeId> selected,
@@ -38,7 +40,9 @@ public record Focus(
         List<SlotMove> waiting,
         boolean byHost,
         Optional<SlotReadings> heat,
-        boolean reducesMotion) {
+        boolean reducesMotion,
+        PictureChoice picture,
+        double turn) {
 
     /** The whole bar. */
     public static final SlotRange ALL_SLOTS = new SlotRange(0, HashSlot.COUNT - 1);
@@ -56,18 +60,65 @@ public record Focus(
             List.of(),
             false,
             Optional.empty(),
-            false);
+            false,
+            PictureChoice.DEFAULT,
+            1);
 
     /** Returns a copy that groups up to 60 nodes by host. */
     public Focus groupedByHost() {
         return new Focus(
-                selected, hovered, host, whatIfHosts, slots, slot, zoomed, plan, waiting, true, heat, reducesMotion);
+                selected,
+                hovered,
+                host,
+                whatIfHosts,
+                slots,
+                slot,
+                zoomed,
+                plan,
+                waiting,
+                true,
+                heat,
+                reducesMotion,
+                picture,
+                turn);
+    }
+
+    /** Returns a copy with another choice of layout, news and view. */
+    public Focus showing(PictureChoice choice, double progress) {
+        return new Focus(
+                selected,
+                hovered,
+                host,
+                whatIfHosts,
+                slots,
+                slot,
+                zoomed,
+                plan,
+                waiting,
+                byHost,
+                heat,
+                reducesMotion,
+                choice,
+                progress);
     }
 
     /** Returns a copy in which these slots are selected. */
     public Focus withSlots(SlotSet chosen) {
         return new Focus(
-                selected, hovered, host, whatIfHosts, chosen, slot, zoomed, plan, waiting, byHost, heat, reducesMotion);
+                selected,
+                hovered,
+                host,
+                whatIfHosts,
+                chosen,
+                slot,
+                zoomed,
+                plan,
+                waiting,
+                byHost,
+                heat,
+                reducesMotion,
+                picture,
+                turn);
     }
 
     /** The moves to come: those that wait, then those of the plan. The plan cannot have the slots that the operation under way takes first. */

@@ -28,6 +28,9 @@ final class HostFigures {
     private static final double POWER_WIDTH = 72;
     private static final double PADDING = 14;
     /** A host needs this width for its name and the word on its power button. */
+    private static final double WORDED_FOOTER_WIDTH = 185;
+
+    /** A narrower host has no room to spare for a margin. */
     private static final double WIDE_FOOTER_WIDTH = 205;
 
     private static final double MIN_NAME_WIDTH = 44;
@@ -47,11 +50,11 @@ final class HostFigures {
     HostFigures(Moment moment, Layout layout, Focus focus, SceneWords words, Viewport viewport) {
         this.moment = moment;
         this.words = words;
-        hasButtons = viewport.hasButtons() && layout.grouping() == Layout.Grouping.HOSTS;
+        hasButtons = viewport.hasButtons() && layout.isByHost();
         addsNodes = viewport.addsNodes();
         List<Group> groups = layout.groups();
-        groups.forEach(group -> draw(group, focus));
-        if (layout.grouping() == Layout.Grouping.HOSTS && moment.isLab() && !groups.isEmpty()) {
+        groups.stream().filter(group -> group.box().width() > 0).forEach(group -> draw(group, focus));
+        if (layout.isByHost() && moment.isLab() && !groups.isEmpty()) {
             IntStream.range(1, groups.size()).forEach(right -> link(groups, right));
             double right = groups.stream()
                     .mapToDouble(group -> group.box().right())
@@ -81,6 +84,19 @@ final class HostFigures {
                         working.stream().noneMatch(link -> link.passes(piece.xAt(0.5), piece.yAt(0.5), CLEARANCE)))
                 .<Figure>map(piece -> new Figure.Stroke(piece, Style.line(Ink.of(Token.DANGER), 2), false))
                 .toList();
+    }
+
+    /** How far a line gets before it meets the mark of a cut, 0 … 1; its middle if it meets none. */
+    double toCut(Curve line) {
+        for (double t = 0; t < 1; t += 0.02) {
+            for (Curve piece : zigzags) {
+                if (Math.abs(piece.xAt(0.5) - line.xAt(t)) < ZIGZAG
+                        && Math.abs(piece.yAt(0.5) - line.yAt(t)) < 2 * CUT_HEIGHT) {
+                    return t;
+                }
+            }
+        }
+        return 0.5;
     }
 
     List<Figure.Text> labels() {
@@ -170,7 +186,7 @@ final class HostFigures {
                 : isEmptyLabHost ? List.of(Switch.Kind.MENU, Switch.Kind.ADD_NODE) : List.of(Switch.Kind.MENU);
         for (Switch.Kind kind : kinds) {
             boolean isPower = kind == Switch.Kind.KILL || kind == Switch.Kind.BOOT;
-            double width = isPower && footer.width() >= WIDE_FOOTER_WIDTH ? POWER_WIDTH : BUTTON;
+            double width = isPower && footer.width() >= WORDED_FOOTER_WIDTH ? POWER_WIDTH : BUTTON;
             boolean leavesRoomForName = right - width - footer.left() >= MIN_NAME_WIDTH;
             // omit the add button on a host that is off, which needs the room for its stopwatch
             boolean isOffered = kind != Switch.Kind.ADD_NODE || (addsNodes && !isOff);

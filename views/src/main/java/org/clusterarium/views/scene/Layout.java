@@ -31,7 +31,9 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
         HOSTS,
         SHARDS,
         /** One small cell for each node in the box of its host, and one shard in full above them. */
-        CELLS
+        CELLS,
+        /** The nodes in a ring, and below it a flat box for each host. */
+        RING
     }
 
     /**
@@ -74,6 +76,20 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
                     : new Box(below.left(), caption.bottom(), width, height);
         }
 
+        private Spot towards(Spot other, double part) {
+            double dx = (other.x - x) * part;
+            double dy = (other.y - y) * part;
+            Box moved = new Box(caption.left() + dx, caption.top() + dy, caption.width(), caption.height());
+            return new Spot(
+                    id,
+                    x + dx,
+                    y + dy,
+                    radius + (other.radius - radius) * part,
+                    moved,
+                    align,
+                    laneTop < y ? laneTop : y + dy);
+        }
+
         private Box usualCaption() {
             double width = Math.min(TYPICAL_LABEL_WIDTH, caption.width());
             return new Box(caption.left() + (caption.width() - width) * align, caption.top(), width, caption.height());
@@ -84,6 +100,24 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
         Map<NodeId, Spot> byId = new LinkedHashMap<>();
         spots.forEach(spot -> byId.put(spot.id(), spot));
         return new Layout(grouping, groups, spots, byId);
+    }
+
+    /** This layout, with its nodes a part of the way from where an earlier one has them; {@code fraction} is 0 … 1. */
+    Layout from(Layout earlier, double fraction) {
+        double rest = 1 - Figure.Band.ease(fraction);
+        return of(
+                grouping,
+                groups,
+                spots.stream()
+                        .map(spot -> earlier.spot(spot.id())
+                                .map(old -> spot.towards(old, rest))
+                                .orElse(spot))
+                        .toList());
+    }
+
+    /** Whether each host has a box with room for its buttons. */
+    boolean isByHost() {
+        return grouping == Grouping.HOSTS || grouping == Grouping.RING && footerHeight() > 0;
     }
 
     /** Where a node is; empty if it is not in the picture. */

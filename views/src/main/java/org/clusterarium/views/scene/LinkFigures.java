@@ -1,6 +1,7 @@
 package org.clusterarium.views.scene;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -29,6 +30,7 @@ final class LinkFigures {
     private final Layout layout;
     private final Routes routes;
     private final List<Figure> figures = new ArrayList<>();
+    private final Map<NodeId, Curve> replication = new LinkedHashMap<>();
     private final List<Curve> working = new ArrayList<>();
 
     LinkFigures(Moment moment, RecentEvents events, Map<NodeId, Actor> actors, Layout layout, Routes routes) {
@@ -39,9 +41,17 @@ final class LinkFigures {
         this.routes = routes;
     }
 
-    List<Figure> draw(Focus focus) {
+    /** @param stepsBack whether arrows of news need the attention */
+    List<Figure> draw(Focus focus, boolean stepsBack) {
+        if (layout.grouping() == Layout.Grouping.RING
+                && moment.snapshot().topology().has(Capability.BUS)) {
+            // the lines of a ring belong to the bus
+            return figures;
+        }
         if (actors.size() <= Layout.MAX_BY_HOST) {
-            drawKnownNodeLinks();
+            if (!stepsBack) {
+                drawKnownNodeLinks();
+            }
             moment.snapshot().sentinels().all().stream()
                     .filter(SentinelReport::answers)
                     .forEach(this::drawSentinelLinks);
@@ -55,7 +65,7 @@ final class LinkFigures {
                                     .filter(List.of(master, replica.id())::contains)
                                     .isPresent())
                     .map(actors::get)
-                    .ifPresent(master -> arrow(master, replica));
+                    .ifPresent(master -> arrow(master, replica, stepsBack));
         }
         return figures;
     }
@@ -65,19 +75,30 @@ final class LinkFigures {
         return working;
     }
 
-    private void arrow(Actor master, ClusterNode replica) {
+    /** The arrow of each replica that receives data. */
+    Map<NodeId, Curve> replication() {
+        return replication;
+    }
+
+    private void arrow(Actor master, ClusterNode replica, boolean stepsBack) {
         NodeStatus status = moment.snapshot().nodes().get(replica.id());
+        // in the view of one node, a link counts as working unless that node has lost one of its ends
         boolean works = !master.isDown()
-                && !moment.isCut(master.address(), replica.address())
-                && status != null
-                && status.reachable()
-                && status.masterLinkUp();
+                && (moment.snapshot().nodes().isEmpty()
+                        ? !replica.isFlagged() && !master.isTroubled()
+                        : !moment.isCut(master.address(), replica.address())
+                                && status != null
+                                && status.reachable()
+                                && status.masterLinkUp());
         between(master.id(), replica.id(), (from, to) -> {
-            Style line =
-                    Style.line(new Ink(master.colour(), works ? 1 : 0.4), Math.clamp(from.radius() / 10, 1.5, 3.5));
+            Style line = Style.line(
+                    new Ink(master.colour(), works && !stepsBack ? 1 : 0.4), Math.clamp(from.radius() / 10, 1.5, 3.5));
             Curve route = routes.arrow(from, to);
             if (works) {
                 working.add(route);
+            }
+            if (works || status != null && status.copying()) {
+                replication.put(replica.id(), route);
             }
             return new Figure.Stroke(route, works ? line : line.dashed(2), true);
         });

@@ -3,15 +3,18 @@ package org.clusterarium.views.scene;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.views.control.LabelPlacer;
 import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Band;
 import org.clusterarium.views.scene.Layout.Spot;
@@ -39,66 +42,104 @@ public final class LiveScene {
     private final Routes routes;
     private final PillTracks pillTracks;
     private final HostFigures hosts;
+    private final LinkFigures links;
+    private final SceneNews news;
     private final List<Figure> lines;
     private final List<Ribbon> ribbons = new ArrayList<>();
     private final List<Figure> figures = new ArrayList<>();
     private final List<Figure.Text> labels = new ArrayList<>();
     private boolean isSwinging;
 
-    /** Builds the scene of a moment for a viewport. */
+    /** Builds a scene without news. */
     public LiveScene(Moment moment, Focus focus, Viewport viewport) {
+        this(moment, Hearsay.NONE, focus, viewport);
+    }
+
+    /** Builds the scene of a moment for a viewport. */
+    public LiveScene(Moment moment, Hearsay hearsay, Focus focus, Viewport viewport) {
         this.moment = moment;
         words = new SceneWords(moment.snapshot(), viewport.language());
         events = new RecentEvents(moment);
         servers = new ServerActors(moment, focus, events, words);
-        SentinelActors sentinels = new SentinelActors(moment, events, words);
-        Stream.concat(servers.all().stream(), sentinels.all().stream()).forEach(actor -> actors.put(actor.id(), actor));
-
-        focus.plan().stream()
-                .flatMap(plan -> Stream.concat(servers.newcomers(plan).stream(), sentinels.newcomers(plan).stream()))
-                .forEach(actor -> actors.putIfAbsent(actor.id(), actor));
+        addActors(hearsay, focus);
         bounds = new Box(
                 MARGIN,
                 MARGIN,
                 Math.max(1, viewport.width() - 2 * MARGIN),
                 Math.max(1, viewport.height() - 2 * MARGIN));
-        double barTop = bounds.top() + (focus.heat().isPresent() ? BarFigures.HEAT_HEIGHT : 2);
-        bar = Optional.of(new SlotBar(new Box(bounds.left(), barTop, bounds.width(), BAR_HEIGHT), focus.zoomed()))
-                .filter(any -> moment.snapshot().topology().has(Capability.SLOTS) && !actors.isEmpty())
-                // until a server has answered, a deployment counts as a cluster, but Sentinels watch none
-                .filter(any -> moment.snapshot().sentinels().isEmpty());
-        Box area = area(focus, viewport);
-        layout = new Arrangement(moment, actors, events).in(area, focus);
+        bar = bar(focus);
+        boolean isRing = focus.picture().isRing() && actors.size() <= Layout.MAX_FULL_SIZE;
+        Box area = area(isRing, focus, viewport);
+        layout = arrange(isRing, focus, viewport);
+        // the layout is that of the truth, so that another view moves no node
+        Optional<OwnWorld> world = focus.picture().seenBy().flatMap(name -> OwnWorld.of(name, moment, words));
+        world.ifPresent(own -> actors.replaceAll((id, actor) -> own.believed(actor)));
+        Moment shown = world.map(OwnWorld::moment).orElse(moment);
         hosts = new HostFigures(moment, layout, focus, words, viewport);
         NodeFigures nodes = new NodeFigures(words, layout.grouping());
-        layout.byId().values().forEach(spot -> caption(spot, nodes));
+        labels.addAll(new Captions(shown.snapshot(), words, layout, nodes)
+                .of(actors, focus.picture().showsEpochs()));
         routes = new Routes(
                 layout,
                 layout.labelAreas(),
                 new Box(area.left(), area.top(), area.width(), area.height() - layout.footerHeight()));
-
-        LinkFigures links = new LinkFigures(moment, events, actors, layout, routes);
-        lines = links.draw(focus);
+        links = new LinkFigures(shown, events, actors, layout, routes);
+        lines = new ArrayList<>(links.draw(focus, hearsay.hasArrows()));
+        labels.addAll(hosts.labels());
+        news = new SceneNews(
+                moment,
+                hearsay,
+                words,
+                new NewsFigures(layout, routes, takenRoom()),
+                isRing ? Ring.panel(area) : Optional.empty());
+        double newsTop = bar.map(slots -> slots.box().bottom() + 6).orElse(bounds.top());
+        news.draw(
+                focus.picture(),
+                new Box(area.left(), newsTop, (isRing ? Ring.room(area) : area).width(), area.bottom() - newsTop));
+        lines.addAll(news.arrows());
         figures.addAll(hosts.figures());
-        figures.addAll(hosts.cuts(links.working()));
-        bar.ifPresent(shown -> {
-            drawRibbons(new Ribbons(shown, layout), focus);
-            figures.addAll(new BarFigures(shown, words).draw(actors.values(), servers.refusals(), moment, focus));
+        figures.addAll(isRing ? new RingFigures(layout).draw(moment, actors) : hosts.cuts(links.working()));
+        bar.ifPresent(slots -> {
+            drawRibbons(new Ribbons(slots, layout), focus);
+            figures.addAll(new BarFigures(slots, words)
+                    .draw(actors.values(), world.isPresent() ? Map.of() : servers.refusals(), shown, focus));
         });
         figures.addAll(lines);
         layout.spots()
                 .forEach(spot -> actor(spot.id()).ifPresent(actor -> figures.addAll(nodes.draw(actor, spot, focus))));
-        labels.addAll(hosts.labels());
-        pillTracks = new PillTracks(layout, labels, hosts.switches(), bounds);
+        figures.addAll(news.marks());
+        pillTracks = new PillTracks(
+                layout,
+                Stream.concat(labels.stream().map(Figure.Text::box), news.boxes().stream())
+                        .toList(),
+                hosts.switches(),
+                bounds);
     }
 
-    /** The room for the boxes. */
-    private Box area(Focus focus, Viewport viewport) {
-        double top = bar.map(shown -> shown.box().bottom() + bounds.height() * RIBBON_SHARE)
+    private void addActors(Hearsay hearsay, Focus focus) {
+        SentinelActors sentinels = new SentinelActors(moment, events, words);
+        Stream.concat(servers.all().stream(), sentinels.all().stream()).forEach(actor -> actors.put(actor.id(), actor));
+        new Timeouts(moment, events, words, actors, hearsay).addToActors();
+        focus.plan().stream()
+                .flatMap(plan -> Stream.concat(servers.newcomers(plan).stream(), sentinels.newcomers(plan).stream()))
+                .forEach(actor -> actors.putIfAbsent(actor.id(), actor));
+    }
+
+    private Optional<SlotBar> bar(Focus focus) {
+        double top = bounds.top() + (focus.heat().isPresent() ? BarFigures.HEAT_HEIGHT : 2);
+        return Optional.of(new SlotBar(new Box(bounds.left(), top, bounds.width(), BAR_HEIGHT), focus.zoomed()))
+                .filter(any -> moment.snapshot().topology().has(Capability.SLOTS) && !actors.isEmpty())
+                // until a server has answered, a deployment counts as a cluster, but Sentinels watch none
+                .filter(any -> moment.snapshot().sentinels().isEmpty());
+    }
+
+    /** The room for the boxes, or for the ring, which has no ribbons. */
+    private Box area(boolean isRing, Focus focus, Viewport viewport) {
+        double top = bar.map(shown -> shown.box().bottom() + (isRing ? 2 * MARGIN : bounds.height() * RIBBON_SHARE))
                 .orElse(bounds.top());
         boolean addsHosts = moment.isLab()
                 && viewport.addsNodes()
-                && actors.size() <= (focus.byHost() ? Layout.MAX_FULL_SIZE : Layout.MAX_BY_HOST);
+                && actors.size() <= (focus.byHost() || isRing ? Layout.MAX_FULL_SIZE : Layout.MAX_BY_HOST);
         return new Box(
                 bounds.left(),
                 top,
@@ -106,33 +147,62 @@ public final class LiveScene {
                 Math.max(1, bounds.bottom() - top));
     }
 
-    /** Adds a node's caption. Unless nodes are grouped by host, it shows the host instead of the role, which the shape already shows. */
-    private void caption(Spot spot, NodeFigures nodes) {
-        actor(spot.id()).filter(any -> layout.isFullSize(spot.id())).ifPresent(actor -> {
-            Actor.Phrase first = layout.grouping() == Layout.Grouping.HOSTS
-                    ? actor.role()
-                    : SceneWords.host(
-                            actor.role().ink(),
-                            moment.snapshot()
-                                    .hostAt(actor.address())
-                                    .map(Host::name)
-                                    .orElse(actor.address().host()));
-            labels.addAll(nodes.captions(nodes.withNameIfNeeded(first, actor, spot), actor.note(), spot));
-        });
+    /** The layout, with the nodes on their way if the user has just turned it, or a replica has just been promoted. */
+    private Layout arrange(boolean isRing, Focus focus, Viewport viewport) {
+        Set<NodeId> masters = Moment.serving(moment.snapshot());
+        Layout target = arrange(isRing, masters, focus, viewport);
+        if (actors.size() > Layout.MAX_FULL_SIZE) {
+            return target;
+        } else if (focus.turn() < 1) {
+            isSwinging = true;
+            return target.from(arrange(!isRing, masters, focus, viewport), focus.turn());
+        }
+        Set<NodeId> before = new HashSet<>(masters);
+        double fraction = 1;
+        for (NodeId master : masters) {
+            for (TraceEvent.Promoted promotion : swing(master).stream().toList()) {
+                before.remove(master);
+                before.add(promotion.formerMaster());
+                fraction = Math.min(fraction, swung(promotion));
+            }
+        }
+        isSwinging = fraction < 1 && !isRing && !focus.reducesMotion();
+        return isSwinging ? target.from(arrange(false, before, focus, viewport), fraction) : target;
+    }
+
+    private Layout arrange(boolean isRing, Set<NodeId> masters, Focus focus, Viewport viewport) {
+        Arrangement arrangement = new Arrangement(moment, actors, events, masters);
+        Box area = area(isRing, focus, viewport);
+        return isRing ? arrangement.ring(area) : arrangement.in(area, focus);
+    }
+
+    /** The promotion of a master whose ribbon is still on its way. */
+    private Optional<TraceEvent.Promoted> swing(NodeId master) {
+        return events.promotion(master).filter(promotion -> swung(promotion) < 1);
+    }
+
+    private double swung(TraceEvent.Promoted promotion) {
+        return (moment.nowMicros() - promotion.timeMicros()) / (double) Ribbons.SWING_MICROS;
+    }
+
+    /** The nodes, texts and buttons, which the numbers and labels of news avoid. */
+    private LabelPlacer takenRoom() {
+        LabelPlacer taken = new LabelPlacer();
+        layout.spots()
+                .forEach(spot -> taken.reserve(Box.around(spot.x(), spot.y(), 2 * spot.radius(), 2 * spot.radius())));
+        labels.forEach(label -> taken.reserve(label.box()));
+        layout.groups().forEach(group -> taken.reserve(group.footer()));
+        return taken;
     }
 
     private void drawRibbons(Ribbons maker, Focus focus) {
-        for (Ribbon ribbon : maker.of(actors.values(), focus)) {
-            Optional<Ribbon> swinging = events.promotion(ribbon.master())
-                    .filter(promotion -> !focus.reducesMotion() && layout.grouping() != Layout.Grouping.CELLS)
-                    .filter(promotion -> moment.nowMicros() - promotion.timeMicros() < Ribbons.SWING_MICROS)
+        for (Ribbon ribbon :
+                layout.grouping() == Layout.Grouping.RING ? List.<Ribbon>of() : maker.of(actors.values(), focus)) {
+            ribbons.add(swing(ribbon.master())
+                    .filter(any -> isSwinging)
                     .flatMap(promotion -> layout.spot(promotion.formerMaster())
-                            .map(former -> maker.swinging(
-                                    ribbon,
-                                    former,
-                                    (moment.nowMicros() - promotion.timeMicros()) / (double) Ribbons.SWING_MICROS)));
-            isSwinging |= swinging.isPresent();
-            ribbons.add(swinging.orElse(ribbon));
+                            .map(former -> maker.swinging(ribbon, former, swung(promotion))))
+                    .orElse(ribbon));
         }
         ribbons.forEach(ribbon -> figures.add(ribbon.band()));
         Stream.of(focus.planned(moment), moment.flowing(), moment.manualMigrations())
@@ -248,7 +318,7 @@ public final class LiveScene {
         return hosts.showsStopwatch() || servers.showsStopwatch();
     }
 
-    /** Whether a ribbon is swinging to a promoted replica, so that the next frame needs a new scene. */
+    /** Whether nodes and ribbons are on their way to other places, so that the next frame needs a new scene. */
     public boolean isSwinging() {
         return isSwinging;
     }
@@ -294,6 +364,24 @@ public final class LiveScene {
                         .flatMap(id -> layout.spot(id).stream())
                         .min(Comparator.comparingDouble(spot -> Math.hypot(spot.x() - x, spot.y() - y)))
                         .map(Spot::id));
+    }
+
+    public SceneNews news() {
+        return news;
+    }
+
+    Map<NodeId, Curve> replication() {
+        return links.replication();
+    }
+
+    /** How far a message gets on its lane, 0 … 1: to the cut, or else all the way. */
+    double reach(Particle message, Curve lane) {
+        boolean isBlocked = isCut()
+                && actor(message.from())
+                        .flatMap(from ->
+                                actor(message.to()).filter(to -> moment.isBlocked(from.address(), to.address())))
+                        .isPresent();
+        return isBlocked ? hosts.toCut(lane) : 1;
     }
 
     Moment moment() {

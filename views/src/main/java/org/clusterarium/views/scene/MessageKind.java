@@ -6,8 +6,15 @@ import org.clusterarium.views.theme.Token;
 
 /** The kinds of cluster bus and Sentinel messages that the legend distinguishes. Failover messages are declared in the order in which they are sent. */
 public enum MessageKind {
-    PING(Token.MESSAGE_PING),
-    PONG(Token.MESSAGE_PONG),
+    PING(Token.MUTED),
+    PONG(Token.MUTED),
+
+    /** A Sentinel publishes who it is and which server is the master; the server passes that on to the other Sentinels. */
+    HELLO(Token.MUTED),
+
+    /** A master answers the INFO of a Sentinel. */
+    INFO(Token.MUTED),
+
     MEET(Token.MESSAGE_MEET),
     FAIL(Token.MESSAGE_FAIL),
     /** A Sentinel asks another whether it considers a master down. */
@@ -49,7 +56,7 @@ public enum MessageKind {
         return switch (this) {
             case PING, PONG, AUTH_REQUEST, AUTH_ACK -> true;
             case MEET, FAIL, UPDATE, OTHER -> onBus;
-            case IS_DOWN, DOWN, PROMOTE, FOLLOW -> !onBus;
+            case HELLO, INFO, IS_DOWN, DOWN, PROMOTE, FOLLOW -> !onBus;
         };
     }
 
@@ -57,9 +64,9 @@ public enum MessageKind {
         return colour;
     }
 
-    /** Whether this is routine PING or PONG traffic. All other kinds change something. */
+    /** Whether this is routine traffic. All other kinds change something. */
     public boolean isGossip() {
-        return this == PING || this == PONG;
+        return this == PING || this == PONG || this == HELLO || this == INFO;
     }
 
     /** Style class of its mark in the legend, e.g. {@code auth-ack}. */

@@ -2,15 +2,15 @@ package org.clusterarium.views.scene;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
-import org.clusterarium.model.deployment.LabNames;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -33,7 +33,7 @@ import org.clusterarium.model.watch.Deployment;
  * @param events the events of the preceding {@link #LOOK_BACK_MICROS}, in order
  * @param faults the network, disk and clock faults that are active at that time
  * @param shards the number of each shard, which gives it its colour
- * @param firstMasters the masters that served when the deployment was first seen. They stay in the upper row, even after a failover
+ * @param fedReplicas the replicas that have received writes in the last seconds
  * @param hostOrder the addresses of the hosts from left to right; hosts that it lacks come last
  * @param isLab whether the user can kill and add hosts
  * @param findings the results of the latest check; they show which masters refuse writes
@@ -47,7 +47,7 @@ public record Moment(
         List<TraceEvent> events,
         LastingFaults faults,
         ShardNumbering shards,
-        Set<NodeId> firstMasters,
+        Set<NodeId> fedReplicas,
         List<String> hostOrder,
         boolean isLab,
         List<Finding> findings,
@@ -57,6 +57,11 @@ public record Moment(
 
     /** Older events change nothing in a scene. */
     public static final long LOOK_BACK_MICROS = 60_000_000;
+
+    private static final long FED_MICROS = 1_500_000;
+
+    /** An idle master sends its replicas a PING of 14 bytes now and then. */
+    private static final long PING_BYTES = 14;
 
     /** The empty moment, used before any deployment is shown. */
     public static final Moment NONE = new Moment(
@@ -79,15 +84,17 @@ public record Moment(
         DeploymentSnapshot snapshot = ShownMoments.withStops(past.snapshotAt(nowMicros), past, nowMicros);
         // from the start of the record, so that the picture is the same whenever the user opens it
         DeploymentSnapshot start = past.snapshotAt(Long.MIN_VALUE);
-        Set<NodeId> first = serving(start);
+
         return new Moment(
                 snapshot,
                 nowMicros,
                 past.events(nowMicros - LOOK_BACK_MICROS, nowMicros + 1),
                 LastingFaults.at(past, nowMicros),
                 shards,
-                first.isEmpty() ? namedFirst(snapshot) : first,
-                deployment.lab().isPresent() ? List.of() : hostsBySlots(first.isEmpty() ? snapshot : start),
+                fed(past.snapshotAt(snapshot.timeMicros() - FED_MICROS), snapshot),
+                deployment.lab().isPresent()
+                        ? List.of()
+                        : hostsBySlots(serving(start).isEmpty() ? snapshot : start),
                 deployment.lab().isPresent(),
                 List.of(),
                 deployment.lab().map(Lab::timeoutMillis).orElse(OptionalLong.empty()),
@@ -112,38 +119,36 @@ public record Moment(
                 .toList();
     }
 
-    private static Set<NodeId> serving(DeploymentSnapshot snapshot) {
+    static Set<NodeId> serving(DeploymentSnapshot snapshot) {
         return snapshot.topology().masters().stream()
                 .filter(snapshot.topology()::isServing)
                 .map(ClusterNode::id)
                 .collect(Collectors.toSet());
     }
 
-    /** The first masters among servers that began without slots. A lab names each first master with one letter, and the name stays after a failover. */
-    private static Set<NodeId> namedFirst(DeploymentSnapshot snapshot) {
-        Set<NodeId> named = new LabNames(snapshot.hosts())
-                .all().entrySet().stream()
-                        .filter(name -> name.getValue().length() == 1)
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet());
-        return named.isEmpty() ? serving(snapshot) : named;
+    private static Set<NodeId> fed(DeploymentSnapshot earlier, DeploymentSnapshot now) {
+        return now.nodes().values().stream()
+                .filter(status -> {
+                    NodeStatus before = earlier.nodes().get(status.id());
+                    return status.masterLinkUp()
+                            && before != null
+                            && before.masterLinkUp()
+                            && status.replicationOffset() - before.replicationOffset() > 2 * PING_BYTES;
+                })
+                .map(NodeStatus::id)
+                .collect(Collectors.toSet());
     }
 
     /**
      * Returns a copy with data from checks and operations.
      *
-     * @param first replaces {@link #firstMasters}, because a timeline drops its oldest part after a while
-     * @param hosts replaces {@link #hostOrder}, for the same reason
+     * @param hosts replaces {@link #hostOrder}, because a timeline drops its oldest part after a while
      * @param timeoutMillis the node timeout; empty keeps the current value
      */
-    public Moment with(
-            Set<NodeId> first,
-            List<String> hosts,
-            List<Finding> found,
-            OptionalLong timeoutMillis,
-            List<SlotMove> moves) {
+    public Moment with(List<String> hosts, List<Finding> found, OptionalLong timeoutMillis, List<SlotMove> moves) {
         OptionalLong timeout = timeoutMillis.isPresent() ? timeoutMillis : nodeTimeoutMillis;
-        return new Moment(snapshot, nowMicros, events, faults, shards, first, hosts, isLab, found, timeout, moves, key);
+        return new Moment(
+                snapshot, nowMicros, events, faults, shards, fedReplicas, hosts, isLab, found, timeout, moves, key);
     }
 
     /** The first slot that each master has in MIGRATING state. Empty while an operation reports its own moves in {@link #moving}. */
@@ -181,6 +186,11 @@ public record Moment(
     /** Whether a network partition lies between the hosts of these two addresses. */
     boolean isCut(NodeAddress one, NodeAddress other) {
         return isCutOff(one) != isCutOff(other);
+    }
+
+    /** Whether a fault stops the messages from one address to another. A muted host still receives. */
+    boolean isBlocked(NodeAddress from, NodeAddress to) {
+        return isCut(from, to) && (isCutOff(from) || faults.all().stream().noneMatch(Fault.Mute.class::isInstance));
     }
 
     /** Whether the host of this address is on the isolated side of a partition. */

@@ -27,7 +27,10 @@ import org.clusterarium.views.theme.Token;
  * <i>pill</i> is a label on a rounded background. A {@link Spot} is the place of a node in the picture.
  */
 public final class Motion {
-    private static final double DOT = 4.5;
+    private static final double DOT = 4;
+
+    /** Tails point in so many directions, so that the window can use the picture of one dot for another. */
+    private static final int DIRECTIONS = 24;
     /** The largest radius of a dot, including the fading ring of a lost message. */
     private static final double DOT_REACH = 13;
 
@@ -137,6 +140,15 @@ public final class Motion {
         });
     }
 
+    /**
+     * Shows the syncs of replicas.
+     *
+     * @param withWrites whether to show the writes too, which never rest
+     */
+    public void addReplication(boolean withWrites) {
+        sprites.addAll(ReplicationFlow.at(scene, nowMicros, withWrites));
+    }
+
     /** Lets keys run down the ribbons of the slots that move. */
     public void addMigratingKeys() {
         for (SlotMove move :
@@ -194,15 +206,16 @@ public final class Motion {
     /** Shows a message with this label, or as a dot if the text is empty. */
     public void addMessage(Particle message, String text) {
         lane(message.from(), message.to()).ifPresent(lane -> {
+            Particle stopped = message.at(Math.min(message.progress(), scene.reach(message, lane)));
             Optional<Box> pill =
-                    text.isEmpty() || message.fadeOut() > 0 ? Optional.empty() : pillOn(lane, message, text);
+                    text.isEmpty() || message.fadeOut() > 0 ? Optional.empty() : pillOn(lane, stopped, text);
             Box box = pill.orElseGet(() -> Box.around(
-                    lane.xAt(message.progress()), lane.yAt(message.progress()), 2 * DOT_REACH, 2 * DOT_REACH));
+                    lane.xAt(stopped.progress()), lane.yAt(stopped.progress()), 2 * DOT_REACH, 2 * DOT_REACH));
             messages.put(message, box);
             pill.ifPresent(labelBoxes::add);
             if (!text.isEmpty() || !isBehindLabel(message, box)) {
                 sprites.add(new Sprite(
-                        message.identity(), box, pill.isPresent() ? pill(message, text, box) : dot(message)));
+                        message.identity(), box, pill.isPresent() ? pill(message, text, box) : dot(message, lane)));
             }
             if (!text.isEmpty()) {
                 overlay.add(new Figure.Stroke(
@@ -211,10 +224,9 @@ public final class Motion {
         });
     }
 
-    /** Whether a routine message is hidden for a moment. Inside a label, its dot would look like a letter. */
+    /** Whether a message without a label is hidden for a moment. Inside a label, its dot would look like a letter. */
     private boolean isBehindLabel(Particle message, Box box) {
-        return message.kind().isGossip()
-                && message.fadeOut() == 0
+        return message.fadeOut() == 0
                 && scene.pillTracks().touchesLabel(Box.around(box.middleX(), box.middleY(), 2 * DOT, 2 * DOT));
     }
 
@@ -228,12 +240,18 @@ public final class Motion {
     /** A message's label, or "" for none. Vote requests and FAIL messages go to all nodes, but are labelled only when sent to a node that can vote. */
     private String labelOf(Particle message) {
         boolean isBroadcast = message.kind() == MessageKind.AUTH_REQUEST || message.kind() == MessageKind.FAIL;
+        // an arrow of news says the same, and stays
+        boolean isOnArrow = (message.kind() == MessageKind.FAIL || message.kind() == MessageKind.MEET)
+                && !scene.news().arrows().isEmpty();
         boolean receiverCanVote = scene.actor(message.to())
                 .filter(actor -> !actor.isDown()
                         && (actor.kind() == Actor.Kind.SENTINEL
                                 || !actor.slots().isEmpty()))
                 .isPresent();
-        if (message.kind().isGossip() || message.kind() == MessageKind.OTHER || isBroadcast && !receiverCanVote) {
+        if (message.kind().isGossip()
+                || message.kind() == MessageKind.OTHER
+                || isOnArrow
+                || isBroadcast && !receiverCanVote) {
             return "";
         }
         SceneWords words = scene.words();
@@ -263,8 +281,8 @@ public final class Motion {
                         ink));
     }
 
-    /** An estimated message is hollow. A lost one stops, breaks into a cross, and a ring spreads where it was. */
-    private static List<Figure> dot(Particle message) {
+    /** A tail shows the direction, and an estimated message is hollow. A lost one stops, breaks into a cross, and a ring spreads where it was. */
+    private static List<Figure> dot(Particle message, Curve lane) {
         Token colour = message.kind().colour();
         if (message.fadeOut() > 0) {
             double fade = 1 - message.fadeOut();
@@ -279,10 +297,20 @@ public final class Motion {
                             Style.line(new Ink(colour, fade * 0.8), 1.2)));
         }
         Style style = message.inferred() ? Style.line(Ink.of(colour), 1.8) : Style.filled(Ink.of(colour));
+        double step = 2 * Math.PI / DIRECTIONS;
+        double angle =
+                step * Math.floor(Math.atan2(lane.toY() - lane.fromY(), lane.toX() - lane.fromX()) / step + 0.501);
+        Curve tail = Curve.bowed(
+                -DOT * Math.cos(angle),
+                -DOT * Math.sin(angle),
+                -DOT_REACH * Math.cos(angle),
+                -DOT_REACH * Math.sin(angle),
+                0);
         // vary the shape too: colour alone does not distinguish the kinds
+        boolean isHeartbeat = message.kind() == MessageKind.PING || message.kind() == MessageKind.PONG;
+        double side = message.kind().isGossip() ? 1.8 * DOT : 2.6 * DOT;
         return List.of(
-                message.kind().isGossip()
-                        ? new Disc(0, 0, DOT, style)
-                        : new Rect(Box.around(0, 0, 2.4 * DOT, 2.4 * DOT), 2, style));
+                new Figure.Stroke(tail, Style.line(new Ink(colour, 0.55), 2.5), false),
+                isHeartbeat ? new Disc(0, 0, DOT, style) : new Rect(Box.around(0, 0, side, side), 2, style));
     }
 }

@@ -37,7 +37,8 @@ final class NodeFigures {
                 actor.kind() == Actor.Kind.REPLICA && !actor.isDown() ? -ringWidth(spot) / 2 : 0,
                 style(actor, spot)));
         double around = Math.min(6, spot.radius() / 3);
-        if (focus.selected().equals(Optional.of(actor.id()))) {
+        Optional<String> viewer = focus.picture().seenBy();
+        if (focus.selected().equals(Optional.of(actor.id())) || viewer.equals(Optional.of(actor.name()))) {
             figures.add(shape(actor, spot, around, Style.line(Ink.of(Token.ACCENT), 2.5)));
         } else if (focus.hovered().equals(Optional.of(actor.id()))) {
             figures.add(shape(actor, spot, around, Style.line(Ink.of(Token.TEXT), 2)));
@@ -46,7 +47,9 @@ final class NodeFigures {
                 && actor.note().ink() == Token.DANGER) {
             // outside a cluster, no hatched slots show that a master refuses writes
             figures.add(shape(actor, spot, around, Style.line(Ink.of(Token.DANGER), Math.min(4, around))));
-        } else if (actor.isTroubled() && !actor.isDown() && spot.caption().width() < Columns.MIN_CAPTION_WIDTH) {
+        } else if (actor.isTroubled()
+                && !actor.isDown()
+                && (spot.caption().width() < Columns.MIN_CAPTION_WIDTH || viewer.isPresent())) {
             // without room for a caption, this outline is the only sign of the problem
             Token ink =
                     actor.note().isTrouble() ? actor.note().ink() : actor.role().ink();
@@ -79,12 +82,15 @@ final class NodeFigures {
         return switch (actor.kind()) {
             case MASTER -> Style.filled(Ink.of(actor.colour()));
             case REPLICA -> Style.line(Ink.of(actor.colour()), ringWidth(spot)).on(Ink.of(Token.BACKGROUND));
+            case UNKNOWN -> Style.line(Ink.of(Token.FAINT), 1.5).dashed(2).on(Ink.of(Token.SURFACE));
             case SENTINEL -> Style.line(Ink.of(actor.role().ink()), 3).on(Ink.of(Token.RAISED));
         };
     }
 
     private Optional<Figure.Text> name(Actor actor, Spot spot) {
-        Token ink = actor.isDown() ? Token.MUTED : actor.kind() == Actor.Kind.MASTER ? Token.ON_COLOUR : Token.TEXT;
+        Token ink = actor.isDown() || actor.kind() == Actor.Kind.UNKNOWN
+                ? Token.MUTED
+                : actor.kind() == Actor.Kind.MASTER ? Token.ON_COLOUR : Token.TEXT;
         boolean isSmall = spot.radius() < MIN_RING_NAME_RADIUS;
         boolean isRing = actor.kind() == Actor.Kind.REPLICA;
         Box room =

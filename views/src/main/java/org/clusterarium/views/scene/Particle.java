@@ -35,6 +35,10 @@ public record Particle(
         return new Particle(kind, from, to, sentMicros, progress, fadeOut, inferred, node, content);
     }
 
+    Particle as(MessageKind other) {
+        return new Particle(other, from, to, sentMicros, progress, fadeOut, inferred, about, content);
+    }
+
     /** Returns a copy that is drawn solid. */
     Particle certain() {
         return new Particle(kind, from, to, sentMicros, progress, fadeOut, false, about, content);

@@ -19,8 +19,8 @@ public final class ParticlePositions {
     /** The shortest flight on a line that a fault has slowed: its true delay would be too short to see. */
     public static final long SLOW_FLIGHT_MICROS = 3 * MIN_FLIGHT_MICROS;
 
-    /** A lost message stops moving after this time. */
-    static final long LOSS_MICROS = 330_000;
+    /** A lost message has reached its dead receiver after this time. */
+    static final long LOSS_MICROS = MIN_FLIGHT_MICROS;
     /** How long a lost message takes to fade out after it has stopped. */
     static final long FADE_OUT_MICROS = 650_000;
 
@@ -29,9 +29,6 @@ public final class ParticlePositions {
 
     /** The longest time for which a message is drawn: a window of traffic this long is enough for a frame. */
     public static final long MAX_SHOWN_MICROS = 2_500_000;
-
-    /** Where a lost message stops, from 0 at the sender to 1 at the receiver. */
-    static final double LOSS_PROGRESS = 0.56;
 
     /** Where a message waits that is neither received nor lost. */
     private static final double WAIT_PROGRESS = 0.88;
@@ -77,7 +74,7 @@ public final class ParticlePositions {
             return Optional.empty();
         }
         double fadeOut = Math.max(0, age - LOSS_MICROS) / (double) FADE_OUT_MICROS;
-        double progress = LOSS_PROGRESS * Math.sin(Math.PI / 2 * Math.min(1, age / (double) LOSS_MICROS));
+        double progress = ease(age, LOSS_MICROS);
         return Optional.of(particle(message, progress, fadeOut));
     }
 

@@ -21,9 +21,9 @@ final class PillTracks {
     private final Box bounds;
     private final Map<Track, List<Box>> places = new HashMap<>();
 
-    PillTracks(Layout layout, List<Figure.Text> labels, List<Switch> buttons, Box bounds) {
+    PillTracks(Layout layout, List<Box> labels, List<Switch> buttons, Box bounds) {
         this.layout = layout;
-        this.labels = labels.stream().map(Figure.Text::box).toList();
+        this.labels = labels;
         this.buttons = buttons.stream().map(Switch::box).toList();
         this.bounds = bounds;
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
@@ -45,6 +46,7 @@ final class RecentEvents {
     private final Map<NodeId, ElectionScheduled> scheduledElections = new HashMap<>();
     private final Map<NodeId, Integer> votes = new HashMap<>();
     private final Map<NodeId, NodeId> votedFor = new HashMap<>();
+    private final Map<NodeId, TraceEvent.Synchronised> syncs = new HashMap<>();
     private final Map<NodeId, Promoted> promotions = new HashMap<>();
 
     /** The latest of the {@link #DOWN_STATES} events, keyed by the pair of Sentinel and server. */
@@ -85,6 +87,7 @@ final class RecentEvents {
             case TraceEvent.ElectionStarted it when age < electionMicros -> votes.put(it.candidate(), 0);
             case TraceEvent.VoteGranted it -> voteGranted(it);
             case TraceEvent.VoteCounted it -> votes.replace(it.candidate(), it.votes());
+            case TraceEvent.Synchronised it when age < ReplicationFlow.SYNC_MICROS -> syncs.put(it.replica(), it);
             case TraceEvent.BecameReplica it -> endElection(it.node());
             case TraceEvent.SentinelPublished it
             when DOWN_STATES.containsKey(it.event()) ->
@@ -144,9 +147,12 @@ final class RecentEvents {
                 : DOWN_STATES.getOrDefault(latest.event(), server.state());
     }
 
-    /** When a lab killed or paused the node, or when its first unanswered request was sent. */
-    Optional<Long> silentSince(NodeId node) {
-        return Optional.ofNullable(silentSince.get(node));
+    /** When a lab killed or paused the node, or when its first unanswered request was sent. Without a recent event, the time of its last answer. */
+    Optional<Long> silentSince(NodeId node, DeploymentSnapshot snapshot) {
+        return Optional.ofNullable(silentSince.get(node))
+                .or(() -> Optional.ofNullable(snapshot.nodes().get(node))
+                        .filter(NodeStatus::hasFigures)
+                        .map(NodeStatus::asOfMicros));
     }
 
     /** When the network was cut last. */
@@ -200,5 +206,10 @@ final class RecentEvents {
     /** The node's promotion within the last {@link #PROMOTED_MICROS}. */
     Optional<Promoted> promotion(NodeId node) {
         return Optional.ofNullable(promotions.get(node)).filter(it -> nowMicros - it.timeMicros() < PROMOTED_MICROS);
+    }
+
+    /** The sync that a replica has just finished. */
+    Optional<TraceEvent.Synchronised> sync(NodeId replica) {
+        return Optional.ofNullable(syncs.get(replica));
     }
 }

@@ -43,6 +43,11 @@ public final class SentinelMessages {
     /** A poll shows a promotion within this time after the Sentinel has seen it. */
     private static final long POLL_LAG_MICROS = 2 * SECOND;
 
+    /** A labelled message behind a cut begins to fade after this share of its time. */
+    private static final double FADES_FROM = 0.56;
+
+    private static final long HELLO_MICROS = 2 * SECOND;
+
     private final Timeline timeline;
     private final SentinelReports reports;
     private final long messageMicros;
@@ -92,8 +97,12 @@ public final class SentinelMessages {
         }
         Reach reach = Reach.at(timeline, nowMicros);
         for (long from = second - 2 * SECOND; from <= second; from += SECOND) {
+            long start = from;
             for (SentinelReport sentinel : timeline.snapshotAt(from).sentinels().all()) {
                 messages.ping(sentinel, reach, from, nowMicros);
+                if (sentinel.answers() && reach.isRunning(sentinel.address())) {
+                    sentinel.masters().forEach(master -> messages.discover(sentinel, master, reach, start, nowMicros));
+                }
             }
         }
         return messages.particles;
@@ -216,8 +225,7 @@ public final class SentinelMessages {
         flights.add(new SlowMotion.Flight(sentMicros, start, start + FLIGHT_MICROS));
         double progress = (messageMicros - start) / (double) FLIGHT_MICROS;
         if (progress >= 0 && progress < 1) {
-            double reached =
-                    isCut(from, to, sentMicros) ? Math.min(progress, ParticlePositions.LOSS_PROGRESS) : progress;
+            double reached = isCut(from, to, sentMicros) ? Math.min(progress, FADES_FROM) : progress;
             double fadeOut = (progress - reached) / (1 - reached);
             particles.add(new Particle(kind, from, to, start, reached, fadeOut, true, about, Optional.empty()));
         }
@@ -260,6 +268,42 @@ public final class SentinelMessages {
                         .ifPresent(particles::add);
             }
         }
+    }
+
+    /** Adds the hello messages and the INFO reply that leave in one second. Every server passes hello messages on; the picture shows those through the master. */
+    private void discover(SentinelReport sentinel, MasterReport master, Reach reach, long second, long nowMicros) {
+        NodeAddress address = master.instance().address();
+        if (!reach.answers(address, sentinel.address())) {
+            return;
+        }
+        NodeId server = AddressId.of(address);
+        // no report tells when a Sentinel has published, so each gets a turn of its own
+        long turn = HELLO_MICROS
+                * reports.all().stream().map(SentinelReport::key).toList().indexOf(sentinel.key())
+                / reports.all().size();
+        long hello = second + Math.floorMod(turn - second, HELLO_MICROS);
+        if (hello < second + SECOND) {
+            routine(MessageKind.HELLO, sentinel.key(), server, hello, nowMicros);
+            reports.all().stream()
+                    .filter(other -> other.answers()
+                            && !other.key().equals(sentinel.key())
+                            && reach.answers(address, other.address()))
+                    .forEach(other -> routine(
+                            MessageKind.HELLO,
+                            server,
+                            other.key(),
+                            hello + ParticlePositions.MIN_FLIGHT_MICROS,
+                            nowMicros));
+        }
+        long info = sentinel.asOfMicros() - master.infoMillis() * 1_000 + SECOND;
+        if (second <= info && info < second + SECOND) {
+            routine(MessageKind.INFO, server, sentinel.key(), info, nowMicros);
+        }
+    }
+
+    private void routine(MessageKind kind, NodeId from, NodeId to, long shownMicros, long nowMicros) {
+        ParticlePositions.at(exchange(BusMessageType.PING, from, to, shownMicros, true), nowMicros)
+                .ifPresent(particle -> particles.add(particle.as(kind)));
     }
 
     private static TraceEvent.BusTraffic exchange(

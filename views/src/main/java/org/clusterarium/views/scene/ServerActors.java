@@ -22,7 +22,6 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.InstanceReport.DownState;
-import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ReplicaReport;
@@ -140,7 +139,7 @@ final class ServerActors {
                 node.slots(),
                 role(node),
                 troubleNote(node).or(() -> electionNote(node)).orElseGet(() -> usualNote(node)),
-                timer(node));
+                events.electionDelay(node.id()).filter(any -> !isDown(node)));
     }
 
     private Optional<NodeStatus> status(ClusterNode node) {
@@ -209,17 +208,19 @@ final class ServerActors {
         if (!node.has(NodeFlag.PFAIL) && (suspecters.isEmpty() || !isDown(node))) {
             return Optional.empty();
         }
-        // name the first voting master that suspects the node, because only their reports count towards FAIL
+        // name the voting masters that suspect the node, because only their reports count towards FAIL
         List<NodeId> voters = snapshot.topology().nodes().stream()
                 .filter(other -> snapshot.topology().isVoting(other) && !isDown(other))
                 .map(ClusterNode::id)
                 .toList();
         // story and timeline wait for a master too, if one is left
         boolean awaitsMaster = isDown(node) && !suspecters.isEmpty() && !voters.isEmpty();
-        return suspecters.stream()
-                .filter(voters::contains)
-                .findFirst()
-                .map(master -> words.phrase(Token.WARN, "note.suspectedBy", words.name(master)))
+        return Optional.of(suspecters.stream()
+                        .filter(voters::contains)
+                        .map(words::name)
+                        .toList())
+                .filter(masters -> !masters.isEmpty())
+                .map(masters -> words.phrase(Token.WARN, "note.suspectedBy", String.join(", ", masters)))
                 .or(() -> awaitsMaster ? Optional.empty() : Optional.of(words.phrase(Token.WARN, "note.suspected")));
     }
 
@@ -259,17 +260,6 @@ final class ServerActors {
                 .toList();
     }
 
-    /** The reports of the reachable Sentinels that consider this server their master. */
-    private Stream<MasterReport> masterReports(ClusterNode node) {
-        return snapshot.sentinels().all().stream()
-                .filter(SentinelReports.SentinelReport::answers)
-                .flatMap(sentinel -> sentinel.masters().stream())
-                .filter(master -> master.instance()
-                        .address()
-                        .hostAndPort()
-                        .equals(node.address().hostAndPort()));
-    }
-
     private Phrase downNote(ClusterNode node) {
         if (snapshot.refusesLogin(node.id())) {
             return words.phrase(Token.WARN, "note.login");
@@ -285,7 +275,9 @@ final class ServerActors {
             case KILLED -> words.phrase(Token.DANGER, "note.off");
             case PAUSED -> words.phrase(Token.WARN, "note.paused");
             case RUNNING, UNKNOWN ->
-                silentSince(node).map(this::silentFor).orElseGet(() -> words.phrase(Token.WARN, "note.silent"));
+                events.silentSince(node.id(), snapshot)
+                        .map(this::silentFor)
+                        .orElseGet(() -> words.phrase(Token.WARN, "note.silent"));
         };
     }
 
@@ -400,63 +392,5 @@ final class ServerActors {
         return lag < MIN_SHOWN_LAG_BYTES
                 ? words.phrase(ink, "note.upToDate")
                 : words.phrase(ink, "note.behind", words.quantities().bytes(lag));
-    }
-
-    /** The node's running timer: its election delay, or the timeout after which the other nodes suspect it. */
-    private Optional<Actor.Timer> timer(ClusterNode node) {
-        if (!isDown(node) && events.electionDelay(node.id()).isPresent()) {
-            return events.electionDelay(node.id());
-        }
-
-        boolean isNoticed = snapshot.refusesLogin(node.id())
-                || node.has(NodeFlag.FAIL)
-                || clusterFailureNote(node).isPresent()
-                || !downStates(node).isEmpty();
-        // the other nodes count the node timeout
-        boolean isUncounted =
-                hasBus() && isDown(node) && snapshot.topology().nodes().stream().allMatch(this::isDown);
-        return isNoticed || isUncounted
-                ? Optional.empty()
-                : countedBySentinelsSince(node)
-                        .or(() -> Stream.concat(silentSince(node).stream(), cutOffSince(node).stream())
-                                .min(Long::compare))
-                        .filter(any -> !snapshot.isUnknownToOthers(node.id()))
-                        .flatMap(since -> timeoutMillis(node).map(millis -> new Actor.Timer(since, millis * 1_000)));
-    }
-
-    /** When the first Sentinel began to count {@code down-after-milliseconds} for a master that is down. That can be a second before or after its failure. */
-    private Optional<Long> countedBySentinelsSince(ClusterNode node) {
-        return snapshot.sentinels().all().stream()
-                .filter(sentinel -> sentinel.answers() && isDown(node))
-                .flatMap(sentinel -> sentinel.masters().stream()
-                        .map(MasterReport::instance)
-                        .filter(master -> master.address()
-                                .hostAndPort()
-                                .equals(node.address().hostAndPort()))
-                        .filter(master -> master.missedMillis() > 0)
-                        .map(master -> sentinel.asOfMicros() - master.missedMillis() * 1_000))
-                .min(Long::compare);
-    }
-
-    private Optional<Long> silentSince(ClusterNode node) {
-        if (isDown(node)) {
-            return events.silentSince(node.id())
-                    .or(() -> status(node).filter(NodeStatus::hasFigures).map(NodeStatus::asOfMicros));
-        }
-        return cutOffSince(node);
-    }
-
-    private Optional<Long> cutOffSince(ClusterNode node) {
-        return moment.isCutOff(node.address())
-                ? events.cutSince().stream().boxed().findFirst()
-                : Optional.empty();
-    }
-
-    private Optional<Long> timeoutMillis(ClusterNode node) {
-        return hasBus()
-                ? moment.nodeTimeoutMillis().stream().boxed().findFirst()
-                : masterReports(node)
-                        .map(master -> master.settings().downAfterMillis())
-                        .min(Long::compare);
     }
 }

@@ -1,11 +1,15 @@
 package org.clusterarium.views.scene;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.clusterarium.views.scene.Figure.Face;
 
 /** The widths of texts in Noto Sans, the window's font. They come from tables, not from the toolkit, so a scene is the same in the window and in every browser. */
 public final class TextWidths {
     /** One em; widths are in thousandths of the font size. Chinese characters have this width, and few others are wider. */
     private static final int FULL = 1_000;
+
+    private static final char FIRST_IDEOGRAPH = '\u4e00';
 
     private static final int ASCII_LETTERS = '~' - ' ' + 1;
     /** The characters whose widths follow those of printable ASCII in the tables. */
@@ -42,5 +46,25 @@ public final class TextWidths {
             }
         }
         return sum * face.size() / FULL;
+    }
+
+    /** Breaks a text into lines of at most a width: at blanks, and between Chinese characters. A word that is too long is broken where it must be. */
+    static List<String> wrap(String text, Face face, double width) {
+        List<String> lines = new ArrayList<>();
+        int start = 0;
+        int lastBreak = 0;
+        for (int end = 1; end < text.length(); end++) {
+            char next = text.charAt(end);
+            if (next == ' ' || Character.isLetter(next) && next >= FIRST_IDEOGRAPH) {
+                lastBreak = end;
+            }
+            if (next != ' ' && of(text.substring(start, end + 1), face) > width) {
+                int cut = lastBreak > start ? lastBreak : end;
+                lines.add(text.substring(start, cut).strip());
+                start = cut;
+            }
+        }
+        lines.add(text.substring(start).strip());
+        return lines;
     }
 }

@@ -3,11 +3,14 @@ package org.clusterarium.views.topology;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import javafx.beans.property.ObjectProperty;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.clusterarium.model.lesson.PictureChoice;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.control.Parts;
@@ -23,6 +26,7 @@ final class LegendView extends VBox {
     private final Messages messages;
     private final Map<MessageKind, ToggleButton> toggles = new EnumMap<>(MessageKind.class);
     private final Label rate = Parts.paragraph("", "muted", "legend-rate");
+    private final CheckBox epochs;
     private long ratedMicros = -1;
 
     LegendView(TopologyViewModel viewModel, Messages messages) {
@@ -36,13 +40,18 @@ final class LegendView extends VBox {
             toggles.put(kind, toggle);
             getChildren().add(toggle);
         }
-        getChildren().add(rate);
+        epochs = new CheckBox(messages.get("legend.epochs"));
+        epochs.setId("legend-epochs");
+        ObjectProperty<PictureChoice> choice = viewModel.selection().picture();
+        epochs.setOnAction(event -> choice.set(choice.get().withEpochs(epochs.isSelected())));
+
+        getChildren().addAll(epochs, rate);
         TabStops.join(this);
     }
 
     private ToggleButton toggle(MessageKind kind) {
         Region mark = new Region();
-        mark.getStyleClass().add(kind.isGossip() ? "legend-dot" : "legend-mark");
+        mark.getStyleClass().add(kind == MessageKind.PING || kind == MessageKind.PONG ? "legend-dot" : "legend-mark");
         mark.setStyle("-fx-background-color: " + kind.colour().cssName() + ";");
         ToggleButton toggle = new ToggleButton(messages.get("legend." + kind), mark);
         toggle.getStyleClass().add("legend-toggle");
@@ -58,7 +67,11 @@ final class LegendView extends VBox {
     /** Called once per frame while it is open. */
     void refresh() {
         boolean onBus = viewModel.moment().snapshot().get().topology().has(Capability.BUS);
-        toggles.forEach((kind, toggle) -> Parts.show(toggle, kind.isSent(onBus)));
+        epochs.setSelected(viewModel.selection().picture().get().showsEpochs());
+        toggles.forEach((kind, toggle) -> {
+            Parts.show(toggle, kind.isSent(onBus));
+            toggle.setText(MessageCard.purpose(messages, kind, onBus));
+        });
         long until = Math.floorDiv(viewModel.moment().timeMicros().get(), RATE_STEP_MICROS) * RATE_STEP_MICROS;
         if (until != ratedMicros) {
             ratedMicros = until;

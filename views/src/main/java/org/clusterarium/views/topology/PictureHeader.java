@@ -23,6 +23,7 @@ final class PictureHeader extends HBox {
     private final ClientField client;
     private final FittingLabel line = new FittingLabel("picture-line");
     private final Button grouping;
+    private final GossipControls gossip;
     private final HBox tools;
 
     PictureHeader(TopologyViewModel viewModel, Messages messages, ToggleButton legend) {
@@ -38,7 +39,8 @@ final class PictureHeader extends HBox {
                 "",
                 () -> viewModel.byHost().set(!viewModel.byHost().get()));
         tools = Parts.row("picture-tools", grouping, legend);
-        getChildren().setAll(client, line, tools);
+        gossip = new GossipControls(viewModel.selection().picture(), messages);
+        getChildren().setAll(client, line, gossip, tools);
     }
 
     void addAtEnd(Node... nodes) {
@@ -52,7 +54,11 @@ final class PictureHeader extends HBox {
     /** @param canMoveSlots whether to explain the drag */
     void show(LiveScene scene, boolean canMoveSlots) {
         int nodes = scene.actors().size();
-        Parts.show(grouping, nodes > Layout.MAX_BY_HOST && nodes <= Layout.MAX_FULL_SIZE);
+        Parts.show(
+                grouping,
+                scene.layout().grouping() != Layout.Grouping.RING
+                        && nodes > Layout.MAX_BY_HOST
+                        && nodes <= Layout.MAX_FULL_SIZE);
         grouping.setText(messages.get(viewModel.byHost().get() ? "grouping.shard" : "grouping.host"));
         Optional<ClientLine> writes = ClientLine.of(
                 viewModel.moment().snapshot().get(),
@@ -60,6 +66,7 @@ final class PictureHeader extends HBox {
                 viewModel.moment().lostBefore(),
                 messages);
         client.refresh();
+        gossip.show(scene);
         pseudoClassStateChanged(
                 Tone.DANGER.pseudoClass(), writes.filter(ClientLine::hasLost).isPresent());
         line.setWordings(writes.map(ClientLine::wordings).orElseGet(() -> hint(scene, canMoveSlots)));
@@ -71,6 +78,7 @@ final class PictureHeader extends HBox {
                 !viewModel.moment().snapshot().get().topology().assignedSlots().isEmpty();
         if (scene.bar().isEmpty()
                 || !hasRibbons
+                || scene.layout().grouping() == Layout.Grouping.RING
                 || !tools.isVisible()
                 || (!canMoveSlots || viewModel.moment().isRecording()) && zoomed.equals(Focus.ALL_SLOTS)) {
             return List.of("");

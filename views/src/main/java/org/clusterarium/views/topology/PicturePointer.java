@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
 import javafx.geometry.Point2D;
 import javafx.geometry.Side;
 import javafx.scene.Cursor;
@@ -18,6 +19,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.util.Subscription;
+import org.clusterarium.model.lesson.PictureChoice;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.CanvasStack;
 import org.clusterarium.views.moment.SelectionViewModel;
@@ -25,6 +27,7 @@ import org.clusterarium.views.scene.Actor;
 import org.clusterarium.views.scene.Layout;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.SceneNews;
 import org.clusterarium.views.scene.SlotBar;
 import org.clusterarium.views.words.Messages;
 
@@ -155,6 +158,15 @@ final class PicturePointer {
         }
         Optional<NodeId> node = scene.get().nodeAt(x, y);
         SelectionViewModel selection = viewModel.selection();
+        PictureChoice choice = selection.picture().get();
+        if (isOnNode && choice.seenBy().isPresent()) {
+            // one click goes from one world to the next
+            node.flatMap(scene.get()::actor)
+                    .map(Actor::name)
+                    .filter(scene.get().news().viewers()::contains)
+                    .ifPresent(name -> selection.picture().set(choice.withSeenBy(Optional.of(name))));
+            return;
+        }
         selection.slot().set(scene.get().slotAt(x, y));
         selection.node().set(node);
         selection.host().set(node.isPresent() ? Optional.empty() : hostAt(x, y));
@@ -165,10 +177,20 @@ final class PicturePointer {
 
     /** Returns whether a message was clicked. */
     private boolean showMessage(double x, double y, MouseEvent event) {
-        Optional<String> description = motion.get()
-                .messageAt(x, y, MESSAGE_REACH)
-                .flatMap(message ->
-                        viewModel.moment().timeline().map(past -> new MessageWords(messages).describe(message, past)));
+        SceneNews news = scene.get().news();
+        Optional<Integer> arrow = news.arrowAt(x, y).filter(any -> !motion.get().hasLabelAt(x, y));
+        ObjectProperty<PictureChoice> choice = viewModel.selection().picture();
+        if (arrow.isPresent() && news.hasPanel()) {
+            choice.set(choice.get().withMessage(choice.get().message() == arrow.get() ? 0 : arrow.get()));
+            return true;
+        }
+        Optional<String> description = arrow.map(news::card)
+                .or(() -> motion.get()
+                        .messageAt(x, y, MESSAGE_REACH)
+                        .flatMap(message -> viewModel
+                                .moment()
+                                .timeline()
+                                .map(past -> new MessageCard(messages).describe(message, past))));
         description.map(Tooltip::new).ifPresent(card -> {
             card.setId("message-card");
             card.setWrapText(true);

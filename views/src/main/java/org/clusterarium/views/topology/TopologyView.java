@@ -32,10 +32,10 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.NewsWords;
 import org.clusterarium.views.scene.Switch;
 import org.clusterarium.views.scene.Viewport;
 import org.clusterarium.views.words.Messages;
-import org.clusterarium.views.words.NodeNames;
 
 /** The live picture: slot bar, ribbons, hosts, replication and messages. It paints a {@link LiveScene}, and the user works in it. */
 public final class TopologyView extends VBox implements FrameView {
@@ -93,9 +93,9 @@ public final class TopologyView extends VBox implements FrameView {
         setMinSize(200, 120);
     }
 
-    /** Removes the client's command field, for a view-only picture. */
+    /** Removes the client's command field and the choice of the view, for a view-only picture. */
     public void removeClient() {
-        header.getChildren().removeIf(ClientField.class::isInstance);
+        header.getChildren().removeIf(part -> part instanceof ClientField || part instanceof GossipControls);
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class TopologyView extends VBox implements FrameView {
         backdrop.resize(getWidth(), getHeight());
     }
 
-    /** In a presentation, the buttons that change the view are hidden. */
+    /** In a presentation, only the controls of the news and the layout stay. */
     public void setPresented(boolean presented) {
         header.showTools(!presented);
     }
@@ -249,9 +249,10 @@ public final class TopologyView extends VBox implements FrameView {
     public void renderFrame() {
         long start = System.nanoTime();
         LiveScene before = scene;
+        viewModel.turnAt(start / 1_000);
         scene = viewModel.scene(viewport());
-        motion = viewModel.motion(message -> new MessageWords(messages)
-                .step(message, NodeNames.of(viewModel.moment().snapshot().get())));
+        motion = viewModel.motion(
+                message -> new NewsWords(viewModel.moment().snapshot().get(), messages.locale()).step(message));
         drag.ifPresent(model -> model.drag()
                 .get()
                 .ifPresent(now -> model.slotsOf(now)
@@ -286,6 +287,7 @@ public final class TopologyView extends VBox implements FrameView {
                 + messages.get(
                         "accessible",
                         viewModel.moment().snapshot().get().hosts().size(),
-                        scene.actors().size()));
+                        scene.actors().size())
+                + ("\n" + scene.news().describe()).stripTrailing());
     }
 }

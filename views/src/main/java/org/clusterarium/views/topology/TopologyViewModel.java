@@ -17,10 +17,9 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableSet;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.news.NewsHistory;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.trace.TraceEvent;
@@ -29,7 +28,9 @@ import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.scene.Focus;
+import org.clusterarium.views.scene.Hearsay;
 import org.clusterarium.views.scene.Layout;
+import org.clusterarium.views.scene.LayoutTurn;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.MessageKind;
 import org.clusterarium.views.scene.MessageSource;
@@ -65,8 +66,9 @@ public final class TopologyViewModel {
 
     private Optional<Deployment> watched = Optional.empty();
 
-    /** The masters when the deployment was first seen. They stay in the upper row, even after a failover. */
-    private Set<NodeId> firstMasters = Set.of();
+    private Optional<NewsHistory> news = Optional.empty();
+    private final LayoutTurn turn = new LayoutTurn();
+    private double turned = 1;
 
     private final Set<String> hostOrder = new LinkedHashSet<>();
 
@@ -147,11 +149,17 @@ public final class TopologyViewModel {
         heat = source;
     }
 
+    /** Moves the nodes on their way to the other layout. Call it before {@link #scene} in each frame. */
+    void turnAt(long wallMicros) {
+        double progress = turn.progress(selection.picture().get().isRing(), wallMicros);
+        turned = reduceMotion.get() ? 1 : progress;
+    }
+
     /** The scene at the window's moment: the same object as long as it would look the same. */
     public LiveScene scene(Viewport viewport) {
         if (!watched.equals(moment.deployment().get())) {
             watched = moment.deployment().get();
-            firstMasters = Set.of();
+            news = watched.map(shown -> new NewsHistory(shown.timeline()));
             hostOrder.clear();
             zoomed.set(Focus.ALL_SLOTS);
         }
@@ -171,11 +179,15 @@ public final class TopologyViewModel {
                 reduceMotion.get()
                         || moment.explains()
                         || moment.restsAtEvent()
-                        || moment.live().get() && !moment.playing().get());
+                        || moment.live().get() && !moment.playing().get(),
+                selection.picture().get(),
+                turned);
         CachedScene last = cachedScene;
         if (last == null || !last.focus().equals(focus) || !last.viewport().equals(viewport) || isOutdated(last)) {
             Moment now = gather();
-            last = new CachedScene(new LiveScene(now, focus, viewport), now, focus, viewport);
+            Hearsay hearsay = news.map(history -> Hearsay.of(history, now, focus.picture()))
+                    .orElse(Hearsay.NONE);
+            last = new CachedScene(new LiveScene(now, hearsay, focus, viewport), now, focus, viewport);
             cachedScene = last;
         }
         return last.scene();
@@ -196,7 +208,12 @@ public final class TopologyViewModel {
             return true;
         }
         boolean areMany = last.scene().layout().grouping() == Layout.Grouping.CELLS;
-        if (!areMany && !events(before.nowMicros() + 1, now).isEmpty()) {
+        boolean hasNews = last.scene().actors().size() <= Layout.MAX_BY_HOST
+                && moment.timeline()
+                        .filter(past ->
+                                !past.beliefs(before.nowMicros() + 1, now + 1).isEmpty())
+                        .isPresent();
+        if (hasNews || !areMany && !events(before.nowMicros() + 1, now).isEmpty()) {
             return true;
         }
         long tick = areMany ? COARSE_TICK_MICROS : TICK_MICROS;
@@ -213,30 +230,18 @@ public final class TopologyViewModel {
 
     private Moment gather() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
-        ClusterTopology before = shownSnapshot.topology();
+
         shownSnapshot = snapshot;
         long now = moment.timeMicros().get();
 
         Moment base =
                 watched.map(shown -> Moment.of(shown, now, moment.shards())).orElse(Moment.NONE);
-        // let the set grow, because masters may get their slots one after the other. A failover must not change it
-        if (firstMasters.isEmpty() || base.firstMasters().containsAll(firstMasters) && !hasPromoted(base, before)) {
-            firstMasters = base.firstMasters();
-        }
         hostOrder.addAll(base.hostOrder());
         if (!hostOrder.isEmpty()) {
             // a new host comes last, so that the others keep their places
             snapshot.hosts().forEach(status -> hostOrder.add(status.host().address()));
         }
-        return base.with(firstMasters, List.copyOf(hostOrder), findings.get(), nodeTimeout.get(), moves.get());
-    }
-
-    /** Whether a known replica outside a cluster has become a master. It must keep its place, although its former master is also a master for a while. */
-    private boolean hasPromoted(Moment now, ClusterTopology before) {
-        return !before.has(Capability.SLOTS)
-                && now.firstMasters().stream()
-                        .anyMatch(master -> !firstMasters.contains(master)
-                                && before.node(master).isPresent());
+        return base.with(List.copyOf(hostOrder), findings.get(), nodeTimeout.get(), moves.get());
     }
 
     /**
@@ -251,6 +256,7 @@ public final class TopologyViewModel {
         if (!reduceMotion.get()) {
             motion.addMigratingKeys();
         }
+        motion.addReplication(!reduceMotion.get() && !isIdle());
         motion.addFollowedKey();
         Optional<Particle> step = step();
         if (step.isPresent()) {

@@ -34,6 +34,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.model.trace.NewsKind;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.SampleDeployment;
@@ -99,15 +100,28 @@ class LiveSceneTest {
     }
 
     @Test
-    void aRingFillsUntilTheNodeTimeoutAndOnlyIfThatIsKnown() {
-        assertThat(at(KILL + 2_000_000).actor(HOST02_6381).orElseThrow().timer())
-                .isEmpty();
+    void aRingFillsAtTheWaitingNodeUntilTheNodeTimeoutAndOnlyIfThatIsKnown() {
+        ((RecordedTimeline) picture.moment().timeline().orElseThrow())
+                .append(new TraceEvent.BeliefChanged(
+                        KILL + 300_000,
+                        HOST03_6381,
+                        NewsKind.SUSPICION,
+                        HOST02_6381,
+                        false,
+                        Optional.empty(),
+                        List.of(),
+                        300,
+                        Optional.empty()));
+        assertThat(at(KILL + 2_000_000).actors())
+                .allMatch(actor -> actor.timer().isEmpty());
 
         picture.setChecks(List::of, () -> OptionalLong.of(5_000));
         LiveScene scene = at(KILL + 2_500_000);
 
         assertThat(told(scene, HOST02_6381)).isEqualTo("master, off");
-        assertThat(scene.actor(HOST02_6381).orElseThrow().timer().orElseThrow().fraction(KILL + 2_500_000))
+        assertThat(scene.actor(HOST02_6381).orElseThrow().timer()).isEmpty();
+        assertThat(told(scene, HOST03_6381)).isEqualTo("master, waits for 02:6381");
+        assertThat(scene.actor(HOST03_6381).orElseThrow().timer().orElseThrow().fraction(KILL + 2_500_000))
                 .isEqualTo(0.5);
         assertThat(Scenes.texts(scene)).contains("off for 2.5 s");
         assertThat(hatched(scene)).isEqualTo(1);
@@ -146,14 +160,27 @@ class LiveSceneTest {
     }
 
     @Test
-    void theRibbonSwingsToThePromotedReplicaWhichKeepsItsPlaceAndColour() {
+    void theRibbonSwingsToThePromotedReplicaWhichJoinsTheRowOfMastersInItsColour() {
         LiveScene before = at(KILL - 1);
-        double from = before.layout().spot(HOST02_6381).orElseThrow().x();
-        double to = before.layout().spot(HOST01_6382).orElseThrow().x();
-
-        assertThat(end(at(PROMOTION + Ribbons.SWING_MICROS / 2))).isCloseTo((from + to) / 2, Offset.offset(0.01));
+        LiveScene halfway = at(PROMOTION + Ribbons.SWING_MICROS / 2);
         LiveScene after = at(PROMOTION + Ribbons.SWING_MICROS);
-        assertThat(end(after)).isCloseTo(to, Offset.offset(0.01));
+        Layout.Spot promoted = after.layout().spot(HOST01_6382).orElseThrow();
+
+        assertThat(halfway.layout().spot(HOST01_6382).orElseThrow().y())
+                .isStrictlyBetween(
+                        promoted.y(),
+                        before.layout().spot(HOST01_6382).orElseThrow().y());
+        assertThat(end(halfway))
+                .isCloseTo(
+                        (halfway.layout().spot(HOST02_6381).orElseThrow().x()
+                                        + halfway.layout()
+                                                .spot(HOST01_6382)
+                                                .orElseThrow()
+                                                .x())
+                                / 2,
+                        Offset.offset(0.01));
+        assertThat(end(after)).isCloseTo(promoted.x(), Offset.offset(0.01));
+        assertThat(after.layout().spot(HOST01_6381).orElseThrow().y()).isEqualTo(promoted.y());
         assertThat(after.actor(HOST01_6382).orElseThrow().colour())
                 .isEqualTo(before.actor(HOST02_6381).orElseThrow().colour());
     }
@@ -354,7 +381,11 @@ class LiveSceneTest {
         for (long now = KILL - 3_000_000; now < KILL; now += 20_000) {
             LiveScene scene = at(now);
             Motion motion = picture.motion(message -> "");
-            hidden += motion.messages().size() - motion.sprites().size();
+            hidden += motion.messages().keySet().stream()
+                    .filter(message ->
+                            motion.sprites().stream().noneMatch(dot -> dot.key().equals(message.identity())))
+                    .toList()
+                    .size();
             for (Sprite dot : motion.sprites()) {
                 assertThat(scene.labels())
                         .noneMatch(label -> label.box()

@@ -58,15 +58,15 @@ class ParticlePositionsTest {
     }
 
     @Test
-    void aLostMessageStopsHalfwayAndDisappears() {
+    void aLostMessageEndsAtItsDeadReceiverAndDisappears() {
         BusTraffic lost = message(OptionalLong.empty(), true);
         Particle flying = ParticlePositions.at(lost, SENT + 100_000).orElseThrow();
-        Particle dying = ParticlePositions.at(lost, SENT + 600_000).orElseThrow();
+        Particle dying = ParticlePositions.at(lost, SENT + 900_000).orElseThrow();
 
         assertThat(flying.fadeOut()).isZero();
         assertThat(dying.fadeOut()).isBetween(0.2, 0.8);
-        assertThat(dying.progress()).isLessThan(0.6);
-        assertThat(ParticlePositions.at(lost, SENT + 1_000_000)).isEmpty();
+        assertThat(dying.progress()).isEqualTo(1);
+        assertThat(ParticlePositions.at(lost, SENT + 1_300_000)).isEmpty();
     }
 
     @Test

@@ -132,7 +132,7 @@ class TopologyViewModelTest {
                 .filter(one -> one.getKey().kind() == MessageKind.AUTH_REQUEST)
                 .findFirst()
                 .orElseThrow();
-        MessageWords words = new MessageWords(Messages.of(TopologyView.class, "Topology", Locale.ENGLISH));
+        MessageCard words = new MessageCard(Messages.of(TopologyView.class, "Topology", Locale.ENGLISH));
 
         assertThat(motion.messageAt(
                         request.getValue().middleX(), request.getValue().middleY(), 6))
@@ -154,7 +154,10 @@ class TopologyViewModelTest {
         assertThat(motionAt(SampleDeployment.KILL + 2_000_000).messages().keySet())
                 .filteredOn(particle -> particle.to().equals(SampleDeployment.HOST02_6381))
                 .isNotEmpty()
-                .allSatisfy(particle -> assertThat(particle.progress()).isLessThan(0.6));
+                .allSatisfy(particle -> assertThat(particle.progress() == 1)
+                        .as("it breaks at the node")
+                        .isEqualTo(particle.fadeOut() > 0))
+                .anyMatch(particle -> particle.fadeOut() > 0);
     }
 
     @Test

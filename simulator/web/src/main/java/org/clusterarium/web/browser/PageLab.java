@@ -93,7 +93,6 @@ final class PageLab {
                 lab, micros, shards.at(lab.timeline().snapshotAt(micros).timeMicros()));
         return run.transferAt(micros)
                 .map(one -> plain.with(
-                        plain.firstMasters(),
                         plain.hostOrder(),
                         plain.findings(),
                         plain.nodeTimeoutMillis(),

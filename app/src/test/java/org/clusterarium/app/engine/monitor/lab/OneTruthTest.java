@@ -334,7 +334,7 @@ class OneTruthTest {
 
     private int flowingKeys(SlotMove move) {
         Moment moment = Moment.of(lab, lab.nowMicros(), ShardNumbering.EMPTY)
-                .with(Set.of(), List.of(), List.of(), OptionalLong.empty(), List.of(move));
+                .with(List.of(), List.of(), OptionalLong.empty(), List.of(move));
         Motion motion = new Motion(
                 new LiveScene(moment, Focus.NONE, new Viewport(1280, 520, Locale.ENGLISH, false, false)),
                 lab.nowMicros());

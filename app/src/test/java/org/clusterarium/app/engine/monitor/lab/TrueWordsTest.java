@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -352,7 +353,7 @@ class TrueWordsTest {
         NodeId master = lab.nodes().getFirst().id();
         lab.runFor(killMillis * 1_000L);
         play(lab, new Fault.KillNode(master), 3);
-        Actor.Timer ring = timer(lab, master).orElseThrow();
+        Actor.Timer ring = firstTimer(lab).orElseThrow();
 
         lab.runFor(4 * SECOND);
 
@@ -385,7 +386,7 @@ class TrueWordsTest {
 
         play(lab, new Fault.KillNode(server), 1);
 
-        assertThat(timer(lab, server)).isEmpty();
+        assertThat(firstTimer(lab)).isEmpty();
         assertThat(Phase.of(lab.timeline(), lab.nowMicros()))
                 .extracting(Phase::kind)
                 .doesNotContain(Phase.Kind.OFF);
@@ -394,25 +395,27 @@ class TrueWordsTest {
     @Test
     void theRingOfAMasterThatIsKilledBehindACutCountsFromTheCut() {
         VirtualLab lab = form(new LabOptions(3, 3, 1, 7000, 5_000));
-        NodeId master = lab.nodes().stream()
-                .filter(node -> node.host().name().equals("host01"))
-                .findFirst()
-                .orElseThrow()
-                .id();
         play(lab, new Fault.Partition(List.of("host01")), 2);
 
         play(lab, new Fault.KillHost("host01"), 1);
 
-        assertThat(lab.nowMicros() - timer(lab, master).orElseThrow().fromMicros())
-                .isCloseTo(3 * SECOND, within(1_000L));
+        assertThat(lab.nowMicros() - firstTimer(lab).orElseThrow().fromMicros()).isCloseTo(3 * SECOND, within(1_000L));
     }
 
     private static Optional<Actor.Timer> timer(VirtualLab lab, NodeId node) {
+        return timed(lab).actor(node).orElseThrow().timer();
+    }
+
+    /** The timeout that began first in any observer. */
+    private static Optional<Actor.Timer> firstTimer(VirtualLab lab) {
+        return timed(lab).actors().stream()
+                .flatMap(actor -> actor.timer().stream())
+                .min(Comparator.comparingLong(Actor.Timer::fromMicros));
+    }
+
+    private static LiveScene timed(VirtualLab lab) {
         Moment moment = Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline()).at(lab.nowMicros()));
-        return new LiveScene(moment, Focus.NONE, new Viewport(900, 450, Locale.ENGLISH, true, false))
-                .actor(node)
-                .orElseThrow()
-                .timer();
+        return new LiveScene(moment, Focus.NONE, new Viewport(900, 450, Locale.ENGLISH, true, false));
     }
 
     private static List<Long> published(VirtualLab lab, String name) {

@@ -582,6 +582,8 @@ class UnfitSuccessorTest {
                                     .current()
                                     .map(now -> now.state().phase() + " " + now.problem() + " "
                                             + now.state().operation().plan().steps()),
+                    // the repair goes through two thirds of all slots
+                    Duration.ofMinutes(3),
                     () -> !has(fleet, SlotFinding.KeysHidden.class));
             assertThat(operations.current().orElseThrow().state().isUnderWay()).isFalse();
             assertThat(cluster.server(2).ask("GET", "foo")).isEqualTo(isWrittenAgain ? "newer" : "value");
