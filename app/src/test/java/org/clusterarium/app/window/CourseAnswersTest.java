@@ -9,9 +9,12 @@ import org.clusterarium.embeddednode.protocol.bus.BusLayout;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.model.news.News;
+import org.clusterarium.model.news.NewsHistory;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.BusContent;
+import org.clusterarium.model.trace.NewsKind;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -35,6 +38,7 @@ class CourseAnswersTest {
             List<String> printed,
             List<TraceEvent> events,
             List<BusTraffic> messages,
+            List<News> news,
             DeploymentSnapshot end) {
         String answer() {
             return page.choices().stream()
@@ -76,6 +80,7 @@ class CourseAnswersTest {
                     printed,
                     lab.timeline().events(start, lab.nowMicros()),
                     lab.timeline().traffic(start, lab.nowMicros()),
+                    new NewsHistory(lab.timeline()).until(lab.nowMicros()),
                     lab.latest()));
         }
         return pages.stream()
@@ -189,6 +194,10 @@ class CourseAnswersTest {
         assertThat(pages.getFirst().all(TraceEvent.SentinelPublished.class))
                 .map(TraceEvent.SentinelPublished::event)
                 .containsExactlyInAnyOrder("+reset-master", "+slave", "+slave", "+sentinel", "+sentinel");
+        assertThat(pages.getFirst().news())
+                .map(News::kind)
+                .as("what the picture follows")
+                .containsExactlyInAnyOrder(NewsKind.SENTINEL, NewsKind.SENTINEL, NewsKind.REPLICA, NewsKind.REPLICA);
         assertThat(pages.getFirst().printed().getLast()).startsWith("OK 3 usable Sentinels");
     }
 }

@@ -105,8 +105,20 @@ final class NewsPieces {
             return false;
         }
         News news = News.of(change);
+        if (isFoundAgain(change, news)) {
+            return true;
+        }
         DeploymentSnapshot poll = timeline.snapshotAt(micros - 1);
         return Stream.concat(Stream.of(change.node()), Beliefs.audience(news, poll).stream())
                 .noneMatch(node -> beliefs.holds(node, news, poll, micros));
+    }
+
+    /** What a Sentinel finds again after SENTINEL RESET is news, although the other Sentinels have known it all along. */
+    private boolean isFoundAgain(BeliefChanged change, News news) {
+        return (change.kind() == NewsKind.SENTINEL || change.kind() == NewsKind.REPLICA)
+                && change.carrier().isPresent()
+                && beliefs.latest(change.node(), news, change.timeMicros())
+                        .filter(earlier -> !earlier.holds())
+                        .isPresent();
     }
 }
