@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -285,7 +286,13 @@ class WholeJobWindowTest {
     }
 
     private static Jedis connect(NodeAddress server) {
-        return new Jedis(server.host(), server.port(), TIMEOUT_SECONDS * 1_000);
+        return new Jedis(
+                server.host(),
+                server.port(),
+                DefaultJedisClientConfig.builder()
+                        .timeoutMillis(TIMEOUT_SECONDS * 1_000)
+                        .autoNegotiateProtocol(false)
+                        .build());
     }
 
     private void await(String what, Supplier<Boolean> condition) {

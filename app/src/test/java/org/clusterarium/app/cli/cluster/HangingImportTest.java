@@ -3,6 +3,7 @@ package org.clusterarium.app.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.clusterarium.app.support.Commands;
@@ -22,6 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class HangingImportTest {
     private static final String KEY = "{06S}";
+
+    /** Twenty times as long as a case takes. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @ParameterizedTest
     @CsvSource({"REDIS_8_8,wait-rdbchannel", "REDIS_8_8,stream-eof", "VALKEY_9,EXPORT", "VALKEY_9,failover-granted"})
@@ -100,14 +104,15 @@ class HangingImportTest {
                 "--to",
                 target,
                 "--timeout",
-                "3600000",
+                Long.toString(PATIENCE.toMillis()),
                 "--atomic",
                 "--yes");
     }
 
-    /** Its servers wait an hour for each other in a migration. So a move ends only if it does not wait for them. */
+    /** Its servers wait for each other in a migration far longer than the program should. */
     private static TestDeployment patientCluster(TestServer server) {
-        return TestDeployment.cluster(server, 3, 3, "--cluster-node-timeout", "3000", "--repl-timeout", "3600");
+        return TestDeployment.cluster(
+                server, 3, 3, "--cluster-node-timeout", "3000", "--repl-timeout", Long.toString(PATIENCE.toSeconds()));
     }
 
     /** Lets the target run alone, then the source. Returns the fields of the source's tasks. */
