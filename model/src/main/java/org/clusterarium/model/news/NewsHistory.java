@@ -77,14 +77,13 @@ public final class NewsHistory {
                         .distinct()
                         .flatMap(node -> pieces.beliefs.latest(node, news, micros).stream())
                 : reports.stream().limit(1);
-        Set<NodeId> voters = topology.nodes().stream()
-                .filter(topology::isVoting)
-                .map(ClusterNode::id)
-                .collect(Collectors.toSet());
+        int voters = (int) topology.nodes().stream().filter(topology::isVoting).count();
+        // Redis also counts the reports of masters without slots
+        Set<NodeId> masters = topology.masters().stream().map(ClusterNode::id).collect(Collectors.toSet());
         return counts.map(change -> new NewsSpread.Tally(
                         change.node(),
-                        change.reporters().stream().filter(voters::contains).toList(),
-                        voters.size()))
+                        change.reporters().stream().filter(masters::contains).toList(),
+                        voters))
                 .filter(tally -> !tally.reporters().isEmpty())
                 .reduce((best, other) ->
                         other.reporters().size() > best.reporters().size() ? other : best);

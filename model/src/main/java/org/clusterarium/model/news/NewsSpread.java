@@ -26,7 +26,7 @@ public record NewsSpread(
      * The failure reports that one node has about another.
      *
      * @param masters how many masters have slots
-     * @param reporters masters with slots; the judge is among them if it is one, and suspects the node itself
+     * @param reporters masters; the judge is among them if it is one, and suspects the node itself
      */
     public record Tally(NodeId judge, List<NodeId> reporters, int masters) {}
 

@@ -150,9 +150,10 @@ final class NewsFigures {
                 .findFirst()
                 .ifPresent(text -> {
                     double width = pillWidth(text);
-                    List<Box> places = DoubleStream.of(0, 1, 0.5, 0.25, 0.75)
-                            .mapToObj(align -> new Box(
-                                    room.left() + align * (room.width() - width), room.top(), width, LABEL_HEIGHT))
+                    List<Box> places = Stream.of(room.top(), room.top() + LABEL_HEIGHT + 2)
+                            .flatMap(top -> DoubleStream.of(0, 1, 0.5, 0.25, 0.75)
+                                    .mapToObj(align -> new Box(
+                                            room.left() + align * (room.width() - width), top, width, LABEL_HEIGHT)))
                             .toList();
                     marks.addAll(pill(text, placer.best(places), Ink.of(phrase.ink())));
                 });

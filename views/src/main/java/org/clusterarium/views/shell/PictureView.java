@@ -43,7 +43,7 @@ final class PictureView extends StackPane {
 
     private static final double PICTURE_EM = 23.3;
 
-    private static final double TERSE_BELOW_EM = 72;
+    private static final double TERSE_BELOW_EM = 84;
 
     private final WindowViewModel window;
     private final Navigation navigation;

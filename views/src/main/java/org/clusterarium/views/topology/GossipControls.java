@@ -59,11 +59,7 @@ final class GossipControls extends HBox {
                 now.seenBy().map(name -> messages.get("seenBy.node", name)).orElseGet(() -> messages.get("seenBy")));
         boolean fits = scene.actors().size() <= Layout.MAX_FULL_SIZE;
         Parts.show(ring, now.isRing() || fits && !viewers.isEmpty());
-        Parts.show(
-                follow,
-                now.isRing()
-                        || scene.news().followed().isPresent()
-                        || !now.news().equals(Follow.LATEST));
+        Parts.show(follow, now.isRing() || !now.news().equals(Follow.LATEST));
         Parts.show(seenBy, now.seenBy().isPresent() || fits && !viewers.isEmpty());
     }
 
