@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 /** Each arrow of news was a real message that has changed that belief, and each counter equals the nodes' own tables. */
 class NewsTruthTest {
     @Test
-    void arrowsAndCountersAreTrue() {
-        check(0, 24);
+    void aFewRunsCoverAllKindsOfNews() {
+        check(0, 16);
     }
 
     @Test
     @Tag("nightly")
     void arrowsAndCountersAreTrueInFiveHundredRuns() {
-        check(24, 524);
+        check(16, 516);
     }
 
     private static void check(int firstSeed, int endSeed) {

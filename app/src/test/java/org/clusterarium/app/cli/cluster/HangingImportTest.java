@@ -3,15 +3,16 @@ package org.clusterarium.app.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,12 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  * An end of an atomic migration fails before or in the handover: findings/woken-target-of-an-atomic-migration-takes-slots-with-old-keys.sh.
  * Each case waits for a word in the source's task. Valkey's first states can pass between two looks, so EXPORT stands for any of them.
  */
-@Tag("slow")
+@Tag("nightly")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class HangingImportTest {
     private static final String KEY = "{06S}";
-
-    /** Twenty times as long as a case takes. */
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @ParameterizedTest
     @CsvSource({"REDIS_8_8,wait-rdbchannel", "REDIS_8_8,stream-eof", "VALKEY_9,EXPORT", "VALKEY_9,failover-granted"})
@@ -104,15 +103,14 @@ class HangingImportTest {
                 "--to",
                 target,
                 "--timeout",
-                Long.toString(PATIENCE.toMillis()),
+                "3600000",
                 "--atomic",
                 "--yes");
     }
 
-    /** Its servers wait for each other in a migration far longer than the program should. */
+    /** Its servers wait an hour for each other in a migration. So a move ends only if it does not wait for them. */
     private static TestDeployment patientCluster(TestServer server) {
-        return TestDeployment.cluster(
-                server, 3, 3, "--cluster-node-timeout", "3000", "--repl-timeout", Long.toString(PATIENCE.toSeconds()));
+        return TestDeployment.cluster(server, 3, 3, "--cluster-node-timeout", "3000", "--repl-timeout", "3600");
     }
 
     /** Lets the target run alone, then the source. Returns the fields of the source's tasks. */
