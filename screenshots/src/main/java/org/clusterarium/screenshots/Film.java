@@ -101,6 +101,9 @@ final class Film {
         recordUntil(() -> lab.happened(TraceEvent.Promoted.class));
         hold(18);
         click("#heal-all");
+        recordUntil(() -> Completeness.isWhole(lab.latest()));
+        hold(6);
+        click("#fail-back");
         recordUntil(() -> labelStartsWith("#health-state", "Healthy")
                 && labelStartsWith("#operation-phase", "DONE")
                 && Completeness.isWhole(lab.latest()));

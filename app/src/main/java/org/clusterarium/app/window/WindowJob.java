@@ -254,6 +254,16 @@ final class WindowJob {
         void install() {
             offerToOpen(FileKind.EXPERIMENT, FileAction.OPEN_EXPERIMENT, this::open);
             window.files(FileAction.SAVE_EXPERIMENT).set(Optional.of(this::save));
+            window.files(FileAction.SAVE_LESSON).set(Optional.of(this::saveLesson));
+        }
+
+        private void saveLesson() {
+            window.experiment()
+                    .asLesson(window.appearance().language().get())
+                    .ifPresent(text -> save(
+                            FileKind.LESSON,
+                            "lesson",
+                            file -> AtomicFile.publish(file, text.getBytes(StandardCharsets.UTF_8))));
         }
 
         private void save() {

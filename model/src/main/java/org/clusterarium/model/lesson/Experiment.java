@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.lesson.Experiment.Step;
 import org.clusterarium.model.text.Records;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * What is done to a lab, and what is waited for, line by line:
@@ -66,8 +68,25 @@ public record Experiment(List<Step> steps) {
      */
     public record Type(String line) implements Step {}
 
-    /** Starts a further, empty server on a host. */
-    public record Start(String host) implements Step {}
+    /**
+     * Injects a fault into the server or Sentinel of a placeholder.
+     *
+     * @param node such as {@code {s1}}
+     */
+    public record DoToPlaceholder(Class<? extends Fault.OfNode> kind, String node) implements Step {}
+
+    /** Starts a further, empty server on a host, or a Sentinel that watches nothing yet. */
+    public record Start(String host, boolean isSentinel) implements Step {
+        public Start(String host) {
+            this(host, false);
+        }
+    }
+
+    /** Ends the server or Sentinel of a placeholder for good. */
+    public record Remove(String node) implements Step {}
+
+    /** Moves slots with their keys between the masters of two placeholders. */
+    public record Migrate(SlotSet slots, String source, String target) implements Step {}
 
     public record Until(Condition condition) implements Step {}
 
@@ -82,6 +101,7 @@ public record Experiment(List<Step> steps) {
         return steps.stream()
                 .anyMatch(step -> step instanceof Do
                         || step instanceof DoToNode
+                        || step instanceof DoToPlaceholder
                         || step instanceof Until until && until.condition().concernsOutage());
     }
 
@@ -143,18 +163,54 @@ public record Experiment(List<Step> steps) {
                 return new Experiment.Type(line);
             }
             return switch (verb) {
-                case "start" -> new Experiment.Start(onlyArgument());
+                case "start" ->
+                    words.size() == 2 && words.getFirst().equals("sentinel")
+                            ? new Experiment.Start(words.getLast(), true)
+                            : new Experiment.Start(onlyArgument());
+                case "remove" -> new Experiment.Remove(placeholder(onlyArgument(), "'remove {4}', 'remove {s1}'"));
+                case "migrate" -> migration();
                 case "wait" -> new Experiment.Wait(TimeUnit.SECONDS.toMicros(seconds(onlyArgument())));
                 case "until" -> new Experiment.Until(condition());
                 default -> fault();
             };
         }
 
+        private Step migration() {
+            String syntax = "'migrate 0-999 from {1} to {3}'";
+            if (words.size() != 5
+                    || !words.get(1).equals("from")
+                    || !words.get(3).equals("to")
+                    || words.get(2).equals(words.get(4))) {
+                throw problem(Mistake.SYNTAX, syntax);
+            }
+            try {
+                return new Migrate(
+                        SlotSet.parse(words.getFirst()),
+                        placeholder(words.get(2), syntax),
+                        placeholder(words.get(4), syntax));
+            } catch (IllegalArgumentException e) {
+                throw problem(Mistake.OTHER, String.valueOf(e.getMessage()));
+            }
+        }
+
+        private String placeholder(String word, String syntax) {
+            if (!NodeReferences.isNode(word)) {
+                throw problem(Mistake.SYNTAX, syntax);
+            }
+            return word;
+        }
+
         private Step fault() {
             if (FaultLines.verbs().noneMatch(verb::equals)) {
-                String known = Stream.concat(FaultLines.verbs(), Stream.of("start", "wait", "until", "redis-cli"))
+                String known = Stream.concat(
+                                FaultLines.verbs(),
+                                Stream.of("start", "remove", "migrate", "wait", "until", "redis-cli"))
                         .collect(Collectors.joining(", "));
                 throw problem(Mistake.UNKNOWN_WORD, verb, known);
+            }
+            Optional<Class<? extends Fault.OfNode>> ofNode = FaultLines.ofNode(verb);
+            if (ofNode.isPresent() && words.size() == 1 && NodeReferences.isNode(words.getFirst())) {
+                return new DoToPlaceholder(ofNode.get(), words.getFirst());
             }
             try {
                 return FaultLines.read(

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Terminal;
@@ -19,6 +20,7 @@ public final class ExperimentDriver {
     private final Consumer<Throwable> failed;
     private final ExperimentRun run;
     private List<Object> lastProgress;
+    private Optional<MigrationWaves> migration = Optional.empty();
 
     /**
      * @param terminal for commands that are typed
@@ -88,6 +90,7 @@ public final class ExperimentDriver {
     public boolean advance() {
         List<Object> before = lastProgress;
         due().ifPresent(this::carryOut);
+        migration.ifPresent(this::goOn);
         lastProgress = List.of(run.done(), run.waitsFor(), run.isDone());
         return !lastProgress.equals(before);
     }
@@ -107,10 +110,34 @@ public final class ExperimentDriver {
             lab.lab().ifPresent(port -> reportFailure(port.inject(step.fault())));
         } else if (due instanceof Experiment.Start step) {
             lab.lab()
-                    .ifPresent(port -> reportFailure(port.startNode(step.host())
+                    .ifPresent(port -> reportFailure((step.isSentinel()
+                                    ? port.startSentinel(step.host())
+                                    : port.startNode(step.host()))
                             .thenAccept(address -> thread.accept(() -> run.started(address, lab.nowMicros())))));
         } else if (due instanceof Experiment.Type step) {
             type(step.line());
+        } else if (due instanceof Experiment.Remove step) {
+            NodeAddress node = NodeReferences.places(nodes(lab), latest(lab)).values().stream()
+                    .map(NodeReferences.Place::address)
+                    .filter(address -> address.hostAndPort().equals(step.node()))
+                    .findFirst()
+                    .orElseThrow();
+            lab.lab()
+                    .ifPresent(port -> reportFailure(port.removeNode(node)
+                            .thenAccept(done -> thread.accept(() -> run.finished(lab.nowMicros())))));
+        } else if (due instanceof Experiment.Migrate step) {
+            try {
+                migration = Optional.of(new MigrationWaves(step, lab, thread));
+            } catch (IllegalArgumentException impossible) {
+                failed.accept(impossible);
+            }
+        }
+    }
+
+    private void goOn(MigrationWaves moving) {
+        if (!moving.advance()) {
+            migration = Optional.empty();
+            moving.failure().ifPresentOrElse(failed, () -> run.finished(lab.nowMicros()));
         }
     }
 
@@ -127,6 +154,7 @@ public final class ExperimentDriver {
             failed.accept(new IllegalArgumentException("Commands can be typed in labs of this application only"));
             return;
         }
+        LabActions.of(lab).ifPresent(actions -> actions.typed(line));
         terminal.get()
                 .type(line)
                 .whenComplete((output, failure) -> thread.accept(() -> {

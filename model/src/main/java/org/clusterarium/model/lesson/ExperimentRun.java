@@ -14,8 +14,10 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.text.Records;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.KeyJourney;
 import org.clusterarium.model.trace.KeyTrail;
 import org.clusterarium.model.trace.Timeline;
@@ -44,7 +46,12 @@ public final class ExperimentRun {
     private Optional<End> end = Optional.empty();
     private final List<Typed> typed = new ArrayList<>();
     private boolean isTyping;
-    private boolean isStarting;
+    /** Whether a node starts or ends, or slots move. */
+    private boolean isWorking;
+
+    /** The next step waits until then, so that a snapshot shows the work of the last one. */
+    private long settledMicros;
+
     private boolean hasSkippedCondition;
     /** Whether the next step waits for the animation of a key's route to finish. */
     private boolean isShowingKey;
@@ -123,7 +130,7 @@ public final class ExperimentRun {
     /**
      * Advances as far as possible and returns the step to run now. Call it again whenever the lab's state changes.
      *
-     * @return a fault; a server to start, to be reported to {@link #started}; or a command, whose output must be passed to {@link #printed}
+     * @return a fault; a server to start, to be reported to {@link #started}; a removal or migration with addresses, for {@link #finished}; or a command, whose output must be passed to {@link #printed}
      * @throws IllegalArgumentException if the next step refers to a node that does not exist
      */
     public Optional<Experiment.Step> advance(DeploymentSnapshot now, Timeline timeline, long nowMicros) {
@@ -143,7 +150,7 @@ public final class ExperimentRun {
     }
 
     private Optional<Experiment.Step> runSteps(DeploymentSnapshot now, Timeline timeline, long nowMicros) {
-        while (hasSteps() && !isTyping && !isStarting && !isShowingKey) {
+        while (hasSteps() && !isTyping && !isWorking && !isShowingKey && nowMicros >= settledMicros) {
             switch (experiment.steps().get(next)) {
                 case Experiment.Do step -> {
                     return inject(step::fault, nowMicros);
@@ -151,13 +158,25 @@ public final class ExperimentRun {
                 case Experiment.DoToNode step -> {
                     return inject(() -> step.fault(nodes.get()), nowMicros);
                 }
+                case Experiment.DoToPlaceholder step -> {
+                    return resolved(step.node().replace("}", ".id}"), now, nowMicros)
+                            .flatMap(id -> inject(() -> Records.make(step.kind(), List.of(new NodeId(id))), nowMicros));
+                }
                 case Experiment.Start step -> {
-                    isStarting = true;
-                    lastActionMicros = nowMicros;
-                    return Optional.of(step);
+                    return work(Optional.of(step), nowMicros);
+                }
+                case Experiment.Remove step -> {
+                    return work(resolved(step.node(), now, nowMicros).map(Experiment.Remove::new), nowMicros);
+                }
+                case Experiment.Migrate step -> {
+                    return work(
+                            resolved(step.source(), now, nowMicros)
+                                    .flatMap(source -> resolved(step.target(), now, nowMicros)
+                                            .map(target -> new Experiment.Migrate(step.slots(), source, target))),
+                            nowMicros);
                 }
                 case Experiment.Type step -> {
-                    Optional<String> line = resolved(step, now, nowMicros);
+                    Optional<String> line = resolved(step.line(), now, nowMicros);
                     isTyping = line.isPresent();
                     lastActionMicros = nowMicros;
                     return line.map(Experiment.Type::new);
@@ -178,10 +197,23 @@ public final class ExperimentRun {
         return Optional.empty();
     }
 
+    private Optional<Experiment.Step> work(Optional<Experiment.Step> step, long nowMicros) {
+        isWorking = step.isPresent();
+        lastActionMicros = nowMicros;
+        return step;
+    }
+
+    /** Reports that the requested removal or migration is over. */
+    public void finished(long nowMicros) {
+        isWorking = false;
+        settledMicros = nowMicros + STALE_MICROS;
+        completeStep(nowMicros);
+    }
+
     /** Resolves the node references in a command. Empty while a named node is missing and the timeout has not passed. */
-    private Optional<String> resolved(Experiment.Type step, DeploymentSnapshot now, long nowMicros) {
+    private Optional<String> resolved(String line, DeploymentSnapshot now, long nowMicros) {
         try {
-            return Optional.of(NodeReferences.resolve(step.line(), nodes.get(), now, started));
+            return Optional.of(NodeReferences.resolve(line, nodes.get(), now, started));
         } catch (IllegalArgumentException notThere) {
             if (nowMicros - stepStartMicros < TIMEOUT_MICROS) {
                 return Optional.empty();
@@ -193,7 +225,7 @@ public final class ExperimentRun {
     /** Reports that the requested server has started. */
     public void started(NodeAddress address, long nowMicros) {
         started = Optional.of(address);
-        isStarting = false;
+        isWorking = false;
         completeStep(nowMicros);
     }
 
@@ -299,7 +331,9 @@ public final class ExperimentRun {
                         .isPresent()
                 && experiment.steps().stream()
                         .skip(next)
-                        .anyMatch(step -> step instanceof Experiment.Do || step instanceof Experiment.DoToNode);
+                        .anyMatch(step -> step instanceof Experiment.Do
+                                || step instanceof Experiment.DoToNode
+                                || step instanceof Experiment.DoToPlaceholder);
     }
 
     /** Whether a replica was promoted between the last action and this time of the lab's clock. */

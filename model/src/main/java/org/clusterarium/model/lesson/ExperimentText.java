@@ -3,44 +3,15 @@ package org.clusterarium.model.lesson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
-import org.clusterarium.model.trace.Timeline;
-import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.topology.Capability;
 
-/** Generates experiment lines: suggestions to choose from, and a script of what the user did by hand. */
+/** Generates single lines of experiments. */
 public final class ExperimentText {
     private ExperimentText() {}
-
-    /** Returns a script that repeats the faults injected into a lab so far, with the waits between them. Empty if there were none. */
-    public static String of(Timeline timeline, DeploymentSnapshot now) {
-        List<String> lines = new ArrayList<>();
-        long lastStepMicros = -1;
-        // after a repair the window fails back, which the line "heal" does not do
-        boolean isHealed = false;
-        for (TraceEvent event : timeline.events(0, now.timeMicros() + 1)) {
-            boolean hasBegun = lastStepMicros >= 0;
-            if (event instanceof TraceEvent.Promoted
-                    && !isHealed
-                    && !lines.isEmpty()
-                    && !lines.getLast().startsWith("until")) {
-                lines.add("until " + Condition.PROMOTED.text());
-                lastStepMicros = event.timeMicros();
-            } else if (event instanceof TraceEvent.FaultInjected injected) {
-                long seconds = TimeUnit.MICROSECONDS.toSeconds(event.timeMicros() - lastStepMicros);
-                if (hasBegun && seconds > 0) {
-                    lines.add("wait " + seconds);
-                }
-                line(injected.fault(), now.hosts()).ifPresent(lines::add);
-                isHealed = injected.fault() instanceof Fault.HealAll;
-                lastStepMicros = event.timeMicros();
-            }
-        }
-        return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
-    }
 
     /** Every line that makes sense for these hosts in such a lab, to choose from. */
     public static List<String> possible(DeploymentSnapshot now, DeploymentKind kind) {
@@ -51,6 +22,10 @@ public final class ExperimentText {
         lines.add("wait 5");
         if (!now.topology().nodes().isEmpty()) {
             lines.add("redis-cli -h {1.ip} -p {1.port} info replication");
+            lines.add("remove {1}");
+        }
+        if (now.topology().has(Capability.SLOTS)) {
+            lines.add("migrate 0-999 from {1} to {3}");
         }
         for (Condition condition : Condition.values()) {
             lines.add("until " + condition.text());

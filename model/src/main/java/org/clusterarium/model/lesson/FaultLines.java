@@ -26,6 +26,18 @@ public final class FaultLines {
         return ALL.stream().map(FaultLine::verb).distinct();
     }
 
+    /** The fault of one node whose line begins with this word. */
+    static Optional<Class<? extends Fault.OfNode>> ofNode(String verb) {
+        return ALL.stream()
+                .filter(line -> line.isOfNode() && line.verb().equals(verb))
+                .findFirst()
+                .map(line -> line.kind().asSubclass(Fault.OfNode.class));
+    }
+
+    static String verb(Fault fault) {
+        return FaultLine.of(fault.getClass()).getFirst().verb();
+    }
+
     /**
      * Reads the words of a line.
      *
@@ -66,7 +78,7 @@ public final class FaultLines {
 
     /** The line of a fault of one node, which is named by its host and number. */
     public static String write(Fault.OfNode fault, String host, int number) {
-        return FaultLine.of(fault.getClass()).getFirst().verb() + " " + host + " node " + number;
+        return verb(fault) + " " + host + " node " + number;
     }
 
     /** Returns the fault lines that are possible in this kind of lab: first for each host, then those that name no host. */

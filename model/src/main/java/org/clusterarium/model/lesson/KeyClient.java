@@ -54,10 +54,14 @@ public final class KeyClient {
         if (!accepts(line)) {
             throw new IllegalArgumentException("The client sends SET key value, GET key and DEL key");
         }
+        List<byte[]> words = QuotedWords.bytes(line);
         lab.follower()
-                .ifPresent(follower -> firstNode(lab, QuotedWords.bytes(line).get(1))
-                        .map(node -> TypedLine.of("redis-cli -c -h " + node.host() + " -p " + node.port() + " " + line))
-                        .ifPresent(typed -> new TypedCommand(typed, follower::send).send()));
+                .ifPresent(follower -> firstNode(lab, words.get(1)).ifPresent(node -> {
+                    LabActions.of(lab).ifPresent(actions -> actions.sent(node, NodeCommand.ofBytes(words), true));
+                    TypedLine typed =
+                            TypedLine.of("redis-cli -c -h " + node.host() + " -p " + node.port() + " " + line);
+                    new TypedCommand(typed, follower::send).send();
+                }));
     }
 
     /**

@@ -18,7 +18,7 @@ public enum Mistake {
     RIGHT_ANSWERS("One answer must be right, not {0}"),
     NO_HEADING("The first page needs a heading: '## …'"),
     NO_TITLE("A lesson needs a title, '# …', and a page, '## …'"),
-    UNKNOWN_LAB("lab is 'cluster', 'sentinel' or 'servers', not '{0}'"),
+    UNKNOWN_LAB("lab is 'cluster', 'sentinel', 'replication' or 'servers', not '{0}'"),
     SETTING_NO_NUMBER("{0} is a whole number, not '{1}'"),
     SETTING_OUT_OF_RANGE("{0} must be {1} to {2}, not {3}"),
     /** A wrong image, formula or value. Its only fact is a sentence in English. */

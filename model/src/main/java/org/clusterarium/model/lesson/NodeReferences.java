@@ -1,7 +1,9 @@
 package org.clusterarium.model.lesson;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -21,7 +23,7 @@ public final class NodeReferences {
 
     private NodeReferences() {}
 
-    private record Place(NodeAddress address, String id) {}
+    record Place(NodeAddress address, String id) {}
 
     /**
      * Replaces the placeholders with their current values.
@@ -47,6 +49,23 @@ public final class NodeReferences {
                 return "…";
             }
         });
+    }
+
+    /** Whether a word is the placeholder of a server or Sentinel with a number, such as {@code {3}}. */
+    static boolean isNode(String word) {
+        return word.matches("\\{s?\\d{1,3}}");
+    }
+
+    static boolean isIn(String text) {
+        return REFERENCE.matcher(text).find();
+    }
+
+    /** The servers and Sentinels by the names inside their placeholders, such as {@code 3} and {@code s1}. */
+    static Map<String, Place> places(List<LabNode> nodes, DeploymentSnapshot now) {
+        Map<String, Place> places = new LinkedHashMap<>();
+        hostByHost(nodes).forEach(place -> places.put(Integer.toString(places.size() + 1), place));
+        sentinels(now).forEach(place -> places.put("s" + (places.size() - nodes.size() + 1), place));
+        return places;
     }
 
     /** Returns the text with dots in place of each reference. */

@@ -25,6 +25,8 @@ final class LabNaming {
         if (around.firstNames().isEmpty()) {
             return byHost;
         }
+        // an empty map tells that the nodes of this host will get names
+        around.hosts().forEach(host -> byHost.put(host, new LinkedHashMap<>()));
         LabNames names = new LabNames(before);
         around.firstNames().get().forEach(names::keep);
         if (!topology.has(Capability.BUS)) {

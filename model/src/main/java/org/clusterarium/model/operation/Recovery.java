@@ -152,14 +152,7 @@ public record Recovery(
          * @param before the cluster when the operation was prepared
          */
         public List<Reason> doubts(ClusterTopology before, ClusterTopology now) {
-            if (step.step() instanceof PlanStep.Forget planned && resumeAs instanceof PlanStep.Forget revised) {
-                // a node that misses CLUSTER FORGET tells the others of the removed node when it returns
-                return planned.by().stream()
-                        .filter(node ->
-                                !revised.by().contains(node) && now.node(node).isPresent())
-                        .map(node -> Reason.of(CheckResult.CHECK_NOT_FORGOTTEN, node, planned.node()))
-                        .toList();
-            } else if (step.step() instanceof PlanStep.MoveSlots(var planned)
+            if (step.step() instanceof PlanStep.MoveSlots(var planned)
                     && resumeAs instanceof PlanStep.MoveSlots(var revised)) {
                 return doubtsOfMove(planned, revised, before, now);
             } else if (step.step() instanceof PlanStep.Failover failover

@@ -42,7 +42,8 @@ public enum CheckResult implements ReasonCode {
     CHECKED_BACKUP("the files of the backup were read back"),
     NOT_CHECKED("the result of step {0} was not checked"),
     CHECK_INTERRUPTED("the program ended while slots moved, so their keys were not compared"),
-    CHECK_NOT_FORGOTTEN("{0} was down, and may bring {1} back when it returns. Remove {1} again in that case"),
+    CHECK_NOT_FORGOTTEN(
+            "{0} did not answer when the other nodes forgot {1}. If the gossip of {0} brings {1} back, remove {1} again"),
     CHECK_TARGET_RESTARTED("{0} has restarted or was replaced in this time, so some of its keys may be lost"),
     CHECK_UNANSWERED("{0} did not answer the check: {1}"),
     CHECK_REPLICA_BEHIND("replica {0} was behind at the check, so it is not known whether it has the moved keys"),

@@ -40,6 +40,7 @@ abstract class Form {
             entry(boolean.class, new Word<>(LineWriter::flag, LineReader::flag)),
             entry(Boolean.class, new Word<>(LineWriter::flag, LineReader::flag)),
             entry(int.class, new Word<Integer>(LineWriter::number, LineReader::count)),
+            entry(Integer.class, new Word<Integer>(LineWriter::number, LineReader::count)),
             entry(long.class, new Word<>(LineWriter::number, LineReader::number)),
             entry(Long.class, new Word<>(LineWriter::number, LineReader::number)),
             entry(double.class, new Word<>(LineWriter::decimal, LineReader::decimal)),

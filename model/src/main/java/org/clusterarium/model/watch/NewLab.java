@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param title its display name; empty to name it after its shape
  * @param port the first one of each host; 0 for the usual one
  * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster. It is written in a lesson, so it is no secret
+ * @param quorum how many Sentinels must agree that a master is down; 0 for a majority
  */
 public record NewLab(
         Kind kind,
@@ -25,7 +26,8 @@ public record NewLab(
         int seed,
         String title,
         int port,
-        Optional<String> password) {
+        Optional<String> password,
+        int quorum) {
     /** The most masters and replicas that a lab or a simulation begins with. */
     public static final int MAX_NODES = 200;
 
@@ -39,6 +41,11 @@ public record NewLab(
     public static final int MAX_SENTINELS = 50;
     public static final int MIN_TIMEOUT_MILLIS = 100;
     public static final int MAX_TIMEOUT_MILLIS = 600_000;
+
+    /** The usual quorum of so many Sentinels. */
+    public static int majority(int sentinels) {
+        return sentinels / 2 + 1;
+    }
 
     /** The highest first port. Bus ports are 10000 higher, and those of Sentinels 20000; they must exist for 100 nodes of a host. */
     public static int maxPort(boolean hasSentinels) {
@@ -55,7 +62,7 @@ public record NewLab(
             int sentinels,
             int timeoutMillis,
             int seed) {
-        this(kind, isSimulated, hosts, masters, replicas, sentinels, timeoutMillis, seed, "", 0, Optional.empty());
+        this(kind, isSimulated, hosts, masters, replicas, sentinels, timeoutMillis, seed, "", 0, Optional.empty(), 0);
     }
 
     /** What is started. */
@@ -80,12 +87,41 @@ public record NewLab(
 
     /** Returns a copy that runs in virtual time. */
     public NewLab simulated() {
-        return new NewLab(kind, true, hosts, masters, replicas, sentinels, timeoutMillis, seed, title, port, password);
+        return new NewLab(
+                kind, true, hosts, masters, replicas, sentinels, timeoutMillis, seed, title, port, password, quorum);
     }
 
     /** Returns a copy with a title. */
     public NewLab withTitle(String name) {
         return new NewLab(
-                kind, isSimulated, hosts, masters, replicas, sentinels, timeoutMillis, seed, name, port, password);
+                kind,
+                isSimulated,
+                hosts,
+                masters,
+                replicas,
+                sentinels,
+                timeoutMillis,
+                seed,
+                name,
+                port,
+                password,
+                quorum);
+    }
+
+    /** Returns a copy whose Sentinels have this quorum. */
+    public NewLab withQuorum(int wanted) {
+        return new NewLab(
+                kind,
+                isSimulated,
+                hosts,
+                masters,
+                replicas,
+                sentinels,
+                timeoutMillis,
+                seed,
+                title,
+                port,
+                password,
+                wanted);
     }
 }

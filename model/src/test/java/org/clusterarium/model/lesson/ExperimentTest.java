@@ -51,41 +51,28 @@ class ExperimentTest {
     }
 
     @Test
-    void manualActionsCanBeRepeated() {
+    void aNodeIsNamedByItsHostAndNumber() {
         NodeId first = new NodeId("1".repeat(40));
         NodeId second = new NodeId("2".repeat(40));
-        HostStatus host = new HostStatus(new Host("host01", ""), ProcessState.RUNNING, 0, List.of(first, second));
-        DeploymentSnapshot now = new DeploymentSnapshot(
-                30_000_000, NOTHING.topology(), List.of(host), java.util.Map.of(), NOTHING.health(), NOTHING.probe());
-        RecordedTimeline timeline = new RecordedTimeline();
-        timeline.append(new TraceEvent.FaultInjected(1_000_000, new Fault.KillHost("host01")));
-        timeline.append(new TraceEvent.Promoted(5_000_000, first, second, 1));
-        timeline.append(new TraceEvent.FaultInjected(8_200_000, new Fault.BootHost("host01")));
-        timeline.append(new TraceEvent.FaultInjected(8_300_000, new Fault.PauseNode(second)));
-        timeline.append(new TraceEvent.FaultInjected(9_000_000, new Fault.NetworkLatency(80_000, 120_000, 20_000)));
-        timeline.append(new TraceEvent.FaultInjected(20_000_000, Fault.NetworkLatency.QUIET));
-        timeline.append(new TraceEvent.FaultInjected(20_100_000, new Fault.HealAll()));
-        timeline.append(new TraceEvent.Promoted(25_000_000, second, first, 2));
 
-        String text = ExperimentText.of(timeline, now);
+        Experiment.DoToNode pause = (Experiment.DoToNode)
+                Experiment.read("pause host01 node 2", 1).steps().getFirst();
 
-        assertThat(text).isEqualTo("""
-                kill host01
-                until promoted
-                wait 3
-                boot host01
-                pause host01 node 2
-                delay 80 120 2.0%
-                wait 11
-                delay off
-                heal
-                """);
-        Experiment.DoToNode pause =
-                (Experiment.DoToNode) Experiment.read(text, 1).steps().get(4);
         assertThat(pause.fault(List.of(node(first, "host01", 7000), node(second, "host01", 7001))))
                 .isEqualTo(new Fault.PauseNode(second));
-        assertThat(Experiment.read(text, 1).steps())
-                .contains(new Experiment.Do(new Fault.NetworkLatency(80_000, 120_000, 20_000)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "remove host01",
+                "remove 10.0.0.1:7000",
+                "migrate 0-9 from {1} to {1}",
+                "migrate 0-99999 from {1} to {2}",
+                "migrate 0-9 {1} {2}"
+            })
+    void removalsAndMigrationsTakePlaceholdersOnly(String line) {
+        assertThatThrownBy(() -> Experiment.read(line, 1)).isInstanceOf(ExperimentProblem.class);
     }
 
     private static LabNode node(NodeId id, String host, int port) {

@@ -7,7 +7,7 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.TextInputControl;
 import org.clusterarium.views.shell.WindowView;
 
-/** Simulates user input on the JavaFX thread. Controls are found by CSS selectors, e.g. {@code #kill-host02}. */
+/** Simulates user input on the JavaFX thread. Controls are found by CSS selectors, e.g. {@code #picture-kill-host02}. */
 final class UserActions {
     private final WindowView view;
 

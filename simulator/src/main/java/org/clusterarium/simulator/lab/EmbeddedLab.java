@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,6 +24,7 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.lesson.LabActions;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
@@ -40,12 +43,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It ends with {@link #close()} or with the JVM: connections reset, ports free, files gone.
  */
-public final class EmbeddedLab implements Lab, AutoCloseable {
+public final class EmbeddedLab implements LabActions.Source, AutoCloseable {
     private final LabSetup setup;
     private final LabAddresses addresses;
     private final List<LabHost> hosts;
     private final RecordedTimeline timeline = new RecordedTimeline();
     private final BusRecorder bus = new BusRecorder(timeline);
+    private final LabActions actions;
     private final TempFolder folder;
     private final List<LabProcess> servers = new CopyOnWriteArrayList<>();
     private final List<LabProcess> sentinels = new CopyOnWriteArrayList<>();
@@ -64,6 +68,8 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
                 : new SentinelSetup(options, addresses, transport);
         this.addresses = addresses;
         this.folder = folder;
+        actions = new LabActions(
+                options.asRequest(OptionalLong.empty()), timeline, EmbeddedLab::currentMicros, this::nodes);
         hosts = new CopyOnWriteArrayList<>(
                 addresses.hosts().stream().map(LabHost::new).toList());
         network = new LabNetwork(hosts);
@@ -228,6 +234,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     public CompletionStage<Void> inject(Fault fault) {
         return onFaultThread(() -> {
             carryOut(fault);
+            actions.injected(fault);
             return null;
         });
     }
@@ -247,12 +254,18 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         return onFaultThread(() -> {
             LabProcess process =
                     findProcess(one -> one.address().hostAndPort().equals(node.hostAndPort()), node.hostAndPort());
+            actions.removed(node);
             removed.add(process.address());
             servers.remove(process);
             sentinels.remove(process);
             process.end();
             return null;
         });
+    }
+
+    @Override
+    public Optional<LabActions> actions() {
+        return Optional.of(actions);
     }
 
     @Override
@@ -288,6 +301,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
             throw failure;
         }
         (isSentinel ? sentinels : servers).add(process);
+        actions.started(name, address, isSentinel);
         return address;
     }
 

@@ -3,6 +3,7 @@ package org.clusterarium.simulator.lab;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
@@ -21,6 +22,7 @@ import org.clusterarium.model.watch.NewLab;
  * @param sentinels that watch the masters, 1 … 50; 0 for a cluster or plain replication
  * @param isFormed whether the nodes of a cluster are joined; otherwise each is empty and alone
  * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster; only if the nodes are not joined yet. It serves lessons, and is not protected
+ * @param quorum of the Sentinels, 1 … their number; empty for a majority
  */
 public record LabOptions(
         int hosts,
@@ -31,7 +33,8 @@ public record LabOptions(
         String answerAs,
         int sentinels,
         boolean isFormed,
-        @RecordCodec.Added Optional<String> password) {
+        @RecordCodec.Added Optional<String> password,
+        @RecordCodec.Added Optional<Integer> quorum) {
     /** Three hosts with two nodes each at 7000 and 7001. */
     public static final LabOptions DEFAULT = new LabOptions(3, 3, 1, 7000, 5_000);
 
@@ -56,7 +59,17 @@ public record LabOptions(
             long nodeTimeoutMillis,
             String answerAs,
             int sentinels) {
-        this(hosts, masters, replicas, basePort, nodeTimeoutMillis, answerAs, sentinels, true, Optional.empty());
+        this(
+                hosts,
+                masters,
+                replicas,
+                basePort,
+                nodeTimeoutMillis,
+                answerAs,
+                sentinels,
+                true,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** A cluster. */
@@ -81,6 +94,7 @@ public record LabOptions(
                 nodeTimeoutMillis >= NewLab.MIN_TIMEOUT_MILLIS && nodeTimeoutMillis <= NewLab.MAX_TIMEOUT_MILLIS,
                 "node timeout must be " + NewLab.MIN_TIMEOUT_MILLIS + " to " + NewLab.MAX_TIMEOUT_MILLIS
                         + " milliseconds, not " + nodeTimeoutMillis);
+        requireRange("quorum", quorum.orElse(1), 1, Math.max(1, sentinels));
         require(password.isEmpty() || !isFormed, "only empty servers can begin with a password");
         require(
                 ServerVersion.of(answerAs) != null,
@@ -108,7 +122,33 @@ public record LabOptions(
                 defaults.answerAs(),
                 isWatched ? Math.max(1, wanted.sentinels()) : 0,
                 wanted.kind() != NewLab.Kind.SERVERS,
-                wanted.password());
+                wanted.password(),
+                Optional.of(wanted.quorum()).filter(quorum -> isWatched && quorum > 0));
+    }
+
+    /**
+     * The request that {@link #of} turns into such a lab, on the usual ports.
+     *
+     * @param seed of a simulation; empty for a lab on real sockets
+     */
+    public NewLab asRequest(OptionalLong seed) {
+        NewLab.Kind kind = isCluster()
+                ? isFormed ? NewLab.Kind.CLUSTER : NewLab.Kind.SERVERS
+                : isPlainReplication() ? NewLab.Kind.REPLICATION : NewLab.Kind.SENTINELS;
+        long number = seed.orElse(0);
+        return new NewLab(
+                kind,
+                seed.isPresent(),
+                hosts,
+                masters,
+                replicas,
+                sentinels,
+                (int) nodeTimeoutMillis,
+                number == (int) number ? (int) number : 0,
+                "",
+                0,
+                password,
+                quorum.orElse(0));
     }
 
     private static void require(boolean condition, String complaint) {
@@ -138,13 +178,14 @@ public record LabOptions(
 
     /** Returns a copy that uses ports that are free. */
     public LabOptions onFreePorts() {
-        return new LabOptions(hosts, masters, replicas, 0, nodeTimeoutMillis, answerAs, sentinels, isFormed, password);
+        return new LabOptions(
+                hosts, masters, replicas, 0, nodeTimeoutMillis, answerAs, sentinels, isFormed, password, quorum);
     }
 
     /** Returns a copy whose servers are empty, and do not know each other. */
     public LabOptions unformed() {
         return new LabOptions(
-                hosts, masters, replicas, basePort, nodeTimeoutMillis, answerAs, sentinels, false, password);
+                hosts, masters, replicas, basePort, nodeTimeoutMillis, answerAs, sentinels, false, password, quorum);
     }
 
     /** Gives a node of this lab its password, if it has one. */

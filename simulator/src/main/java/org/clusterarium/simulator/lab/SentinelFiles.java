@@ -11,6 +11,7 @@ import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.watch.NewLab;
 
 /** Generates the initial configuration files for a lab of masters, replicas and Sentinels. */
 public final class SentinelFiles {
@@ -97,7 +98,7 @@ public final class SentinelFiles {
     }
 
     private int quorum() {
-        return options.sentinels() / 2 + 1;
+        return options.quorum().orElse(NewLab.majority(options.sentinels()));
     }
 
     /** The lines with which every server and Sentinel configuration begins. */

@@ -10,8 +10,9 @@ import org.clusterarium.model.text.TextLimits;
 /** Writes and reads scenarios as text, to be saved and shared: in several lines, or in one line with semicolons as separators. */
 public final class ScenarioText {
     private static final String NAME = "Simulation";
+    /** Format 2 has power cuts, and the quorum of a new lab. */
     private static final RecordFile<Scenario> FILE =
-            new RecordFile<>(NAME, Scenario.class, new TextLimits(1_000_000, 1_000_000, 5_000));
+            new RecordFile<>(NAME, Scenario.class, new TextLimits(1_000_000, 1_000_000, 5_000), 2);
 
     private ScenarioText() {}
 

@@ -17,6 +17,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.lesson.LabActions;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.topology.NodeAddress;
@@ -39,7 +40,7 @@ import org.clusterarium.simulator.twin.Twin;
  * A lab in virtual time: the real node core, watched by the same reader and assembler as a lab on real sockets. {@link #runFor} and
  * {@link #runUntil} let its time go by, on one thread; equal scenarios and calls give equal timelines.
  */
-public final class VirtualLab implements Deployment, Lab {
+public final class VirtualLab implements Deployment, LabActions.Source {
     private static final long OBSERVER_SEED = 0x6c6f6f6b;
 
     private final Options options;
@@ -50,6 +51,7 @@ public final class VirtualLab implements Deployment, Lab {
     private final VirtualWatch watch;
     private final VirtualGateway observerGateway;
     private final KeyFollower follower;
+    private final Optional<LabActions> actions;
     private boolean needsCatchUp;
     private volatile Supplier<String> name;
     private volatile long nowMicros;
@@ -95,6 +97,13 @@ public final class VirtualLab implements Deployment, Lab {
                 VirtualGateway.observer(simulation, clock, OBSERVER_SEED).countingWith(observerGateway),
                 timeline,
                 follower);
+        actions = options.scenario().stage() instanceof Scenario.NewDeployment(LabOptions shape)
+                ? Optional.of(new LabActions(
+                        shape.asRequest(OptionalLong.of(options.scenario().seed())),
+                        timeline,
+                        simulation::nowMicros,
+                        watch::nodes))
+                : Optional.empty();
     }
 
     /** Forms a lab with a manual clock. */
@@ -117,6 +126,7 @@ public final class VirtualLab implements Deployment, Lab {
             return fork;
         }
         VirtualLab lab = new VirtualLab(options, clock, run);
+        run.noteIn(lab.actions);
         run.form(lab.watch::start, lab.watch.readyMicros());
         lab.nowMicros = lab.simulation.nowMicros();
         return lab;
@@ -132,6 +142,8 @@ public final class VirtualLab implements Deployment, Lab {
         VirtualLab lab = new VirtualLab(options, clock, run);
         lab.nowMicros = options.origin().orElseThrow().atMicros();
         lab.watch.restoreAt(lab.nowMicros);
+        LabActions.of(options.origin().orElseThrow().from())
+                .ifPresent(origin -> lab.actions.ifPresent(own -> own.inherit(origin, lab.nowMicros)));
         lab.needsCatchUp = true;
         return lab;
     }
@@ -141,6 +153,7 @@ public final class VirtualLab implements Deployment, Lab {
         if (needsCatchUp) {
             needsCatchUp = false;
             run.runFor(Math.max(0, nowMicros - simulation.nowMicros()));
+            run.noteIn(actions);
             watch.start();
             nowMicros = simulation.nowMicros();
         }
@@ -190,6 +203,11 @@ public final class VirtualLab implements Deployment, Lab {
     /** The password with which the lab's own clients log in; empty if its nodes began without one. */
     public Optional<String> password() {
         return simulation.password();
+    }
+
+    @Override
+    public Optional<LabActions> actions() {
+        return actions;
     }
 
     @Override

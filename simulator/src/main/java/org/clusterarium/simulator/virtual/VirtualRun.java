@@ -21,10 +21,12 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.lesson.LabActions;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.simulator.engine.SimulatedHost;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
@@ -61,6 +63,7 @@ public final class VirtualRun {
     private Consumer<Fault> onFault = fault -> {};
     private Runnable onChange = () -> {};
     private CommandListener onRepeated = (node, command, reply) -> {};
+    private Optional<LabActions> actions = Optional.empty();
     private boolean isReplaying;
 
     /** Is notified of a command as it is sent. */
@@ -164,7 +167,8 @@ public final class VirtualRun {
 
     /** The names with which the nodes begin; empty if it simulates real servers, which keep their addresses. */
     Optional<Map<NodeId, String>> firstNames() {
-        return Optional.of(setup.copiedNames())
+        return actions.map(LabActions::newcomers)
+                .or(() -> Optional.of(setup.copiedNames()))
                 .filter(names -> !names.isEmpty() || scenario.stage() instanceof Scenario.NewDeployment);
     }
 
@@ -244,6 +248,11 @@ public final class VirtualRun {
         onRepeated = listener;
     }
 
+    /** Notes the external events from now on. */
+    void noteIn(Optional<LabActions> notes) {
+        actions = notes;
+    }
+
     /** Microseconds since the beginning of the simulation. */
     public long elapsedMicros() {
         return simulation.nowMicros() - VirtualClock.START_MICROS;
@@ -309,7 +318,10 @@ public final class VirtualRun {
 
     private void carryOut(Happening happening) {
         switch (happening) {
-            case Happening.Injected injected -> inject(injected.fault());
+            case Happening.Injected injected -> {
+                inject(injected.fault());
+                actions.ifPresent(notes -> notes.injected(injected.fault()));
+            }
             case Happening.Configured setting ->
                 running()
                         .forEach(node -> setup.settingCommands(node.address(), setting)
@@ -329,6 +341,14 @@ public final class VirtualRun {
         NodeCommand command = NodeCommand.ofBytes(sent.words().stream()
                 .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .toList());
+        // a scenario does not tell what a person typed from the thousands of commands of an operation
+        actions.ifPresent(notes -> {
+            if (KeyFollower.follows(command)) {
+                notes.sent(sent.to(), command, false);
+            } else {
+                notes.leaveOut("commands of the simulation that was opened");
+            }
+        });
         onRepeated.sent(sent.to(), command, operator.send(sent.to(), command));
     }
 
@@ -385,6 +405,7 @@ public final class VirtualRun {
         if (node.state() != ProcessState.KILLED) {
             simulation.kill(node);
         }
+        actions.ifPresent(notes -> notes.removed(address));
         processes.removeIf(process -> process.address().equals(node.address()));
         removed.add(node);
     }
@@ -418,5 +439,6 @@ public final class VirtualRun {
         SimulatedProcess process = new SimulatedProcess(simulation, node, setup::identify);
         processes.add(process);
         process.start();
+        actions.ifPresent(notes -> notes.started(hostName, node.address(), isSentinel));
     }
 }

@@ -11,6 +11,7 @@ import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,14 @@ class ScenarioTextTest {
         Twin large = new Twin(List.of(new Host("a", "10.0.0.1")), members, "valkey-9.1", Map.of());
         String text = ScenarioText.write(Scenario.of(large, 1));
         assertThatThrownBy(() -> ScenarioText.read(text)).hasMessageContaining("at most 1000 nodes");
+    }
+
+    @Test
+    void aLabKeepsItsQuorum() {
+        Scenario scenario =
+                Scenario.of(LabOptions.of(NewLab.Kind.SENTINELS.defaults().withQuorum(3)), 1);
+
+        assertThat(ScenarioText.read(ScenarioText.write(scenario))).isEqualTo(scenario);
     }
 
     @Test

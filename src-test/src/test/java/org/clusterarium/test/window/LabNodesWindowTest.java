@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import javafx.scene.control.Button;
@@ -23,6 +25,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
@@ -171,6 +174,37 @@ class LabNodesWindowTest {
         }
     }
 
+    @Test
+    void plusAddsANodeWithoutADialog() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.CLUSTER, true, 3, 3, 1, 0, 5_000, 42));
+            window.awaitText("health-state", "Healthy");
+            Set<String> names = ConcurrentHashMap.newKeySet();
+            window.onFx(() -> window.window()
+                    .moment()
+                    .snapshot()
+                    .subscribe(now -> now.topology().nodes().stream()
+                            .filter(node -> !node.has(NodeFlag.HANDSHAKE))
+                            .forEach(node -> names.add(NodeNames.of(now).of(node.id())))));
+
+            window.click("picture-add-node-host01");
+            finish(window);
+            window.click("picture-add-host");
+            finish(window);
+
+            await(window, "both have joined", () -> now(window).topology().memberCount() == 8);
+            assertThat(window.get(() -> now(window).topology().masters())).hasSize(4);
+            assertThat(names)
+                    .as("each node had one name")
+                    .hasSize(8)
+                    .contains("D")
+                    .anyMatch(name -> name.matches("[BC]3"));
+            window.picture("lab-plus");
+        }
+    }
+
     private static void startOnNewHost(ConnectedWindow window, String kind) {
         window.press("wizard.add-node");
         window.awaitText("add-node-source", "Start a new Java node");
@@ -277,7 +311,7 @@ class LabNodesWindowTest {
                     () -> !window.text("story").contains("Split brain"));
             lab.inject(new Fault.BootHost("host01"));
             window.awaitText("story", "Split brain");
-            window.click("heal-all");
+            window.click("fail-back");
             awaitWritesTo(window, "A");
             finish(window);
             window.picture("lab-plain-repaired-" + isSimulated);
@@ -541,6 +575,7 @@ class LabNodesWindowTest {
             window.awaitText("operation-phase", "FAILED");
 
             window.click("heal-all");
+            window.press("failBack");
 
             await(
                     window,

@@ -11,6 +11,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ReplicatePlanner;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** After a failover, one click brings a lab back to where it began. */
+/** After a failover, a repair and a fail back bring a lab back to where it began. */
 @Tag("slow")
 class LabRepairWindowTest {
     private static final int TIMEOUT_SECONDS = 180;
@@ -37,7 +38,7 @@ class LabRepairWindowTest {
 
     @ParameterizedTest
     @CsvSource({"CLUSTER, false", "SENTINELS, true"})
-    void repairEverythingMakesTheFirstMasterAMasterAgain(NewLab.Kind kind, boolean isSimulated) {
+    void onlyFailBackMakesTheFirstMasterAMasterAgain(NewLab.Kind kind, boolean isSimulated) {
         boolean isCluster = kind == NewLab.Kind.CLUSTER;
         try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
                 OwnLabs labs = new OwnLabs(window.window())) {
@@ -50,6 +51,21 @@ class LabRepairWindowTest {
             awaitMaster(window, "A2");
 
             window.press("healAll");
+            NodeId first = named(window, "A");
+            NodeId successor = named(window, "A2");
+            Await.until(
+                    "the old master is a replica",
+                    TIMEOUT_SECONDS,
+                    () -> ExperimentDriver.latest(lab).answers(first)
+                            && ExperimentDriver.latest(lab).topology().follows(first, successor));
+            Await.until(
+                    "no fault is left",
+                    TIMEOUT_SECONDS,
+                    () -> !window.node("fail-back").isDisabled());
+            assertThat(lab.operations().orElseThrow().current()).isEmpty();
+            window.picture("lab-healed-" + kind);
+
+            window.click("fail-back");
 
             Await.until(
                     "the failover is done", TIMEOUT_SECONDS, () -> window.isShown("operation-close"), window::evidence);
@@ -60,7 +76,7 @@ class LabRepairWindowTest {
     }
 
     @Test
-    void repairEverythingBringsBackAFirstMasterThatFollowsAnotherShard() {
+    void failBackBringsBackAFirstMasterThatFollowsAnotherShard() {
         try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
                 OwnLabs labs = new OwnLabs(window.window())) {
             window.onFx(labs::install);
@@ -85,7 +101,7 @@ class LabRepairWindowTest {
                     () -> !operations.current().orElseThrow().state().isUnderWay());
             follow(window, operations, swapped, successor);
 
-            window.press("healAll");
+            window.press("failBack");
 
             awaitMaster(window, "A");
             assertThat(window.get(() -> moment.snapshot().get().topology().follows(swapped, other)))

@@ -53,7 +53,7 @@ class LabWindowTest {
 
     @Test
     void aKilledHostIsReplacedAndComesBack() {
-        lab.click("kill-host02");
+        lab.click("picture-kill-host02");
 
         Await.until(
                 "host02 is shown as killed",
@@ -71,7 +71,7 @@ class LabWindowTest {
                 () -> lab.text("health-state").equals("At risk")
                         && lab.text("health-reason").contains("down"));
 
-        lab.click("boot-host02");
+        lab.click("picture-boot-host02");
 
         Await.until(
                 "six healthy nodes",
@@ -93,12 +93,16 @@ class LabWindowTest {
 
     /** Cuts the host off, or connects it again. */
     private void turnNetwork(String host) {
-        Button further = (Button) lab.node("further-" + host);
+        Button menu = (Button) lab.node("picture-menu-" + host);
         LabWindow.onFx(() -> {
-            further.fire();
-            // the first one kills it
-            further.getContextMenu().getItems().get(1).fire();
-            further.getContextMenu().hide();
+            menu.fire();
+            ContextMenu shown = (ContextMenu) Window.getWindows().stream()
+                    .filter(ContextMenu.class::isInstance)
+                    .findFirst()
+                    .orElseThrow();
+            // the first two kill it and power it off
+            shown.getItems().get(2).fire();
+            shown.hide();
             return true;
         });
     }
@@ -113,7 +117,7 @@ class LabWindowTest {
                 "there are two masters",
                 20,
                 () -> lab.text("moment").matches("(?s).*(Two masters claim|both claim).*"));
-        assertThat(texts("host-card-host01")).contains("cut off");
+        assertThat(texts("lasting-faults")).contains("cut off");
         ToggleButton groups = (ToggleButton) lab.node("network-groups");
         LabWindow.onFx(() -> {
             groups.fire();
@@ -157,8 +161,9 @@ class LabWindowTest {
                 "it is over",
                 90,
                 () -> LabWindow.onFx(() -> lab.window().experiment().result().isPresent()));
-        lab.click("experiment-takeDown");
-        assertThat(LabWindow.onFx(() -> lab.window().experiment().text().get()))
+
+        assertThat(LabWindow.onFx(
+                        () -> lab.window().experiment().asLesson(Locale.ENGLISH).orElseThrow()))
                 .contains("delay 20 40\n", "delay off\n");
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.TextField;
 import javafx.stage.Window;
 import org.clusterarium.app.window.OwnLabs;
@@ -118,15 +119,19 @@ class LessonWindowTest {
             window.press("present");
 
             window.press("show.chaos");
-            Button further = (Button) window.node("further-host01");
+            Button further = (Button) window.node("picture-menu-host01");
             window.onFx(() -> {
                 further.fire();
-                further.getContextMenu().getItems().stream()
+                ContextMenu menu = (ContextMenu) Window.getWindows().stream()
+                        .filter(ContextMenu.class::isInstance)
+                        .findFirst()
+                        .orElseThrow();
+                menu.getItems().stream()
                         .filter(item -> item.getText().startsWith("Fill the disk"))
                         .findFirst()
                         .orElseThrow()
                         .fire();
-                further.getContextMenu().hide();
+                menu.hide();
             });
             window.awaitText("lasting-faults", "disk full");
             window.picture("chaos-full-disk");

@@ -10,8 +10,6 @@ import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -27,21 +25,17 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
-import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The chaos panel: switches of hosts, nodes and the network. */
+/** The chaos panel: the repair, the fail back, the network and the faults that last. Hosts and nodes have their switches in the picture. */
 public final class ChaosView extends VBox {
-    /** More hosts are scrolled, or they would push the story out of the window. */
-    private static final int MAX_CARDS = 4;
 
     private final ChaosViewModel viewModel;
     private final Messages messages;
-    private final VBox cards = new VBox();
+
     private final Button heal;
     private final StackPane healBox;
-    private final HBox head;
-    private final VBox switches;
-    private final ToggleButton expander = new ToggleButton();
+    private final Button failBack = new Button();
+    private final StackPane failBackBox = new StackPane(failBack);
     private final Label obstacleLine = new Label();
     private final Button fork = new Button();
     private final ActiveFaultsView activeFaults;
@@ -65,7 +59,10 @@ public final class ChaosView extends VBox {
         getStylesheets()
                 .add(Objects.requireNonNull(ChaosView.class.getResource("Chaos.css"))
                         .toExternalForm());
-        cards.getStyleClass().add("host-cards");
+        failBack.setText(messages.get("failBack"));
+        failBack.setId("fail-back");
+        failBack.getStyleClass().add("compact");
+        failBack.setOnAction(event -> viewModel.lab().failBack());
         heal.setId("heal-all");
         heal.getStyleClass().add("compact");
         heal.setOnAction(event -> viewModel.lab().inject(new Fault.HealAll()));
@@ -74,16 +71,12 @@ public final class ChaosView extends VBox {
         fork.setText(messages.get("fork"));
         fork.setId("chaos-fork");
         fork.getStyleClass().add("compact");
-        Label title = Parts.label(messages.get("hosts"), "panel-title");
-        Region gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        head = new HBox(expander(), title, gap, healBox);
+        HBox head = new HBox(healBox, failBackBox);
         head.getStyleClass().add("chaos-head");
 
         // parts that appear and disappear go below the buttons, so that the buttons do not move
-        switches = new VBox(cards, weather, groups);
-        switches.spacingProperty().bind(spacingProperty());
-        getChildren().setAll(head, switches, activeFaults, obstacleLine, fork);
+
+        getChildren().setAll(head, weather, groups, activeFaults, obstacleLine, fork);
         // where there is too little room, the panel is scrolled instead of cut off
         setMinHeight(USE_PREF_SIZE);
         updates = Subscription.combine(
@@ -92,26 +85,6 @@ public final class ChaosView extends VBox {
                 viewModel.displaced().subscribe(value -> showHosts()),
                 viewModel.weather().subscribe(value -> showHosts()),
                 viewModel.weather().subscribe(weather::show));
-    }
-
-    private ToggleButton expander() {
-        expander.setId("chaos-expander");
-        expander.getStyleClass().addAll("flat", "icon-button", "expander");
-        expander.setGraphic(new FontIcon("mdi2c-chevron-right"));
-        expander.setAccessibleText(messages.get("hosts.expand"));
-        Hint.explain(expander, messages.get("hosts.expand"));
-        expander.setSelected(true);
-        expander.selectedProperty().subscribe((before, isOpen) -> Parts.show(switches, isOpen));
-        Parts.show(expander, false);
-        return expander;
-    }
-
-    /** While the panel is crowded, it folds the switches of hosts and network behind a button. The repair and the active faults stay in sight. */
-    public void setCrowded(boolean isCrowded) {
-        if (isCrowded != expander.isVisible()) {
-            Parts.show(expander, isCrowded);
-            expander.setSelected(!isCrowded);
-        }
     }
 
     /** Sets the action that forks a simulation at the moment shown, so that faults can be injected there. */
@@ -133,43 +106,24 @@ public final class ChaosView extends VBox {
         weather.setDisable(obstacle.isPresent());
         groups.setDisable(obstacle.isPresent());
 
-        // make cards only for labs: other deployments may have a thousand hosts, and each card takes 10 ms
         List<HostControl> hosts = isLab ? viewModel.hosts().get() : List.of();
         groups.show(hosts);
         activeFaults.show(hosts, obstacle.isEmpty());
-        List<String> present = cards.getChildren().stream()
-                .map(card -> ((HostControlCard) card).hostName())
-                .toList();
-        if (!hosts.stream().map(HostControl::name).toList().equals(present)) {
-            List<HostControlCard> made = new ArrayList<>();
-            hosts.forEach(host -> made.add(new HostControlCard(host, viewModel.lab(), messages)));
-            cards.getChildren().setAll(made);
-            // remove the old child before the cards are wrapped, so that the other children keep their indexes
-            switches.getChildren().removeFirst();
-            switches.getChildren().addFirst(made.size() > MAX_CARDS ? scrolled(cards) : cards);
-        }
-        for (int i = 0; i < hosts.size(); i++) {
-            ((HostControlCard) cards.getChildren().get(i)).show(hosts.get(i), obstacle);
-        }
+        String help = !viewModel.displaced().get()
+                ? "failBack.nothing"
+                : viewModel.canHeal() ? "failBack.healFirst" : "failBack.help";
+        failBack.setDisable(obstacle.isPresent() || !viewModel.canFailBack());
+        DisabledHints.explain(failBackBox, failBack, obstacle.orElse(messages.get(help)));
         heal.setDisable(obstacle.isPresent() || !viewModel.canHeal());
         DisabledHints.explain(
                 healBox, heal, obstacle.orElse(messages.get(viewModel.canHeal() ? "heal.help" : "heal.nothing")));
-    }
-
-    private static ScrollPane scrolled(VBox cards) {
-        ScrollPane pane = new ScrollPane(new VBox(cards));
-        pane.setFitToWidth(true);
-        pane.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        pane.setMinHeight(USE_PREF_SIZE);
-        pane.getStyleClass().addAll("bare-scroll", "many-hosts");
-        return pane;
     }
 
     private String text(LabControl.Obstacle obstacle) {
         return messages.get("obstacle." + obstacle.name().toLowerCase(Locale.ROOT));
     }
 
-    /** Lists the hosts' active faults, each with a Heal button. It sits below the host switches so that they do not move. */
+    /** Lists the hosts' active faults, each with a Heal button. It sits below the buttons so that they do not move. */
     private static final class ActiveFaultsView extends VBox {
         private final LabControl lab;
         private final Messages messages;
@@ -193,7 +147,7 @@ public final class ChaosView extends VBox {
 
         private HBox line(HostControl host, Fault.Lasting fault, boolean isPossible) {
             Label name = new Label(host.name());
-            name.getStyleClass().add("host-card-name");
+            name.getStyleClass().add("faulty-host");
             name.setMinWidth(Region.USE_PREF_SIZE);
             Label mark = new Label(words.mark(fault));
             Hint.explain(mark, words.done(fault, NodeId::shortForm));

@@ -79,7 +79,7 @@ public final class ChaosViewModel {
         return weather.getReadOnlyProperty();
     }
 
-    /** Whether a repair would restore a first master, or return a replica to its shard. {@link #canHeal()} changes with it. */
+    /** Whether a fail back would restore a first master, or return a replica to its shard. */
     public ReadOnlyBooleanProperty displaced() {
         return isDisplaced.getReadOnlyProperty();
     }
@@ -93,16 +93,20 @@ public final class ChaosViewModel {
         return lab;
     }
 
-    /** Whether there is anything to heal: a killed or paused process, a network, disk or clock fault, or an original master that is now a replica. */
+    /** Whether there is anything to heal: a killed or paused process, or a network, disk or clock fault. */
     public boolean canHeal() {
-        return isDisplaced.get()
-                || !weather.get().equals(Fault.NetworkLatency.QUIET)
+        return !weather.get().equals(Fault.NetworkLatency.QUIET)
                 || hosts.get().stream()
                         .anyMatch(host ->
                                 !host.activeFaults().isEmpty() || host.canBoot() || host.state() == ProcessState.PAUSED)
                 || hosts.get().stream()
                         .flatMap(host -> host.nodes().stream())
                         .anyMatch(HostControl.NodeControl::canResume);
+    }
+
+    /** Whether a fail back has work to do, and no fault is in its way. */
+    public boolean canFailBack() {
+        return isDisplaced.get() && !canHeal();
     }
 
     /** The key of the hint shown while there is no story. Servers without slots have no failover to show. */
@@ -113,11 +117,6 @@ public final class ChaosViewModel {
                         && servers.owners().isEmpty()
                 ? "story.none.uncreated"
                 : "story.none";
-    }
-
-    /** Whether a story is told that has not ended: its fault is not repaired yet, or it is being replayed. */
-    public boolean isStoryOpen() {
-        return !report.get().later().isEmpty() || !report.get().story().isEmpty() && canHeal();
     }
 
     /** Whether the moment shown is the past of a simulation, which can take another course from there. */

@@ -31,9 +31,9 @@ public final class FaultItems {
     /** The fault menu items of a host, the more common ones first. Empty for a host outside a lab. */
     public List<MenuItem> ofHost(String name) {
         List<MenuItem> items = new ArrayList<>();
-        for (HostControl host : HostControl.of(moment.snapshot().get(), HostControl.faults(moment))) {
+        for (HostControl host : HostControl.of(moment)) {
             if (host.name().equals(name) && host.state() != ProcessState.UNKNOWN) {
-                items.add(item(host.power()));
+                host.power().stream().map(this::item).forEach(items::add);
                 items.add(item(networkText(host), host.networkToggle()));
                 host.otherFaults().stream()
                         .filter(lab::isPossible)

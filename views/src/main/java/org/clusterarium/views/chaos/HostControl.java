@@ -2,7 +2,7 @@ package org.clusterarium.views.chaos;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
@@ -30,9 +30,6 @@ public record HostControl(
         List<NodeControl> nodes,
         List<Fault.Lasting> activeFaults,
         Fault networkToggle) {
-    /** The fault types that have their own button. */
-    private static final Set<Class<?>> OWN_BUTTON =
-            Set.of(Fault.KillHost.class, Fault.BootHost.class, Fault.Partition.class);
 
     public HostControl {
         nodes = List.copyOf(nodes);
@@ -47,6 +44,11 @@ public record HostControl(
         return snapshot.hosts().stream()
                 .map(host -> control(host, snapshot, names, faults))
                 .toList();
+    }
+
+    /** All hosts at the moment shown. */
+    public static List<HostControl> of(MomentViewModel moment) {
+        return of(moment.snapshot().get(), faults(moment));
     }
 
     /** What is wrong with network, disks and clocks at the moment shown. */
@@ -76,9 +78,16 @@ public record HostControl(
                 faults.toggleCutOff(host.host().name()));
     }
 
-    /** The power button's fault: kills the host if a process on it is alive, and boots it otherwise. */
-    Fault power() {
-        return canKill ? new Fault.KillHost(name) : new Fault.BootHost(name);
+    /** The faults that stop its processes or let them run again, the usual one first. */
+    public List<Fault> power() {
+        if (!canKill) {
+            return List.of(new Fault.BootHost(name));
+        }
+        List<Fault> ends = List.of(new Fault.KillHost(name), new Fault.PowerOffHost(name));
+        return state == ProcessState.PAUSED
+                ? Stream.concat(Stream.of(new Fault.ResumeHost(name)), ends.stream())
+                        .toList()
+                : ends;
     }
 
     /** Whether the host is partitioned: it reaches only hosts that are cut off as well. */
@@ -86,24 +95,11 @@ public record HostControl(
         return activeFaults.stream().anyMatch(Fault.Cut.class::isInstance);
     }
 
-    /** Realistic faults that are less common than a power cut; some apply to dead hosts only. */
-    List<Fault> otherFaults() {
-        return otherFaults(name, canKill()).stream()
-                .map(fault -> state == ProcessState.PAUSED && fault instanceof Fault.PauseHost
-                        ? new Fault.ResumeHost(name)
-                        : fault)
-                .distinct()
-                .toList();
-    }
-
-    /**
-     * The faults of a host that have no button of their own.
-     *
-     * @param isAlive whether something on it still runs
-     */
-    public static List<Fault> otherFaults(String name, boolean isAlive) {
-        return FaultLines.usual(name, isAlive).stream()
-                .filter(fault -> !OWN_BUTTON.contains(fault.getClass()))
+    /** The faults besides {@link #power} and {@link #networkToggle}; some apply to dead hosts only. */
+    public List<Fault> otherFaults() {
+        return FaultLines.usual(name, canKill).stream()
+                .filter(fault -> !power().contains(fault) && !(fault instanceof Fault.Partition))
+                .filter(fault -> state != ProcessState.PAUSED || !(fault instanceof Fault.PauseHost))
                 .toList();
     }
 
@@ -115,10 +111,6 @@ public record HostControl(
 
         public boolean canBoot() {
             return process == ProcessState.KILLED;
-        }
-
-        public boolean canPause() {
-            return process == ProcessState.RUNNING;
         }
 
         public boolean canResume() {

@@ -21,16 +21,16 @@ public final class LabControl {
 
     private final MomentViewModel moment;
     private final Executor windowThread;
-    private final BiConsumer<Fault, String> onFailure;
+    private final BiConsumer<Optional<Fault>, String> onFailure;
     private final PlacementRepair placement;
 
-    /** @param onFailure called on the window's thread with the fault that could not be injected and the reason */
-    public LabControl(MomentViewModel moment, Executor windowThread, BiConsumer<Fault, String> onFailure) {
+    /** @param onFailure called on the window's thread with the fault that could not be injected, or none for a fail back, and the reason */
+    public LabControl(MomentViewModel moment, Executor windowThread, BiConsumer<Optional<Fault>, String> onFailure) {
         this.moment = moment;
         this.windowThread = windowThread;
         this.onFailure = onFailure;
         placement = new PlacementRepair(
-                moment, windowThread, failure -> onFailure.accept(new Fault.HealAll(), Failures.message(failure)));
+                moment, windowThread, failure -> onFailure.accept(Optional.empty(), Failures.message(failure)));
     }
 
     MomentViewModel moment() {
@@ -57,10 +57,15 @@ public final class LabControl {
                 .isPresent();
     }
 
-    /**
-     * Injects a fault without waiting; does nothing while there is an obstacle, or if this kind of deployment cannot carry it out. After {@link Fault.HealAll}, the
-     * original masters become masters again as soon as all nodes are back, unless another fault comes before.
-     */
+    /** Makes the first masters masters again as soon as all nodes are back, unless a fault comes before. Does nothing while there is an obstacle. */
+    public void failBack() {
+        if (obstacle().isEmpty()) {
+            placement.begin();
+            moment.resumeSimulation();
+        }
+    }
+
+    /** Injects a fault without waiting; does nothing while there is an obstacle, or if this kind of deployment cannot carry it out. */
     public void inject(Fault fault) {
         if (obstacle().isPresent()) {
             return;
@@ -69,16 +74,14 @@ public final class LabControl {
                 .get()
                 .filter(deployment -> fault.isPossibleIn(deployment.kind()))
                 .flatMap(Deployment::lab);
-        if (lab.isPresent() && fault instanceof Fault.HealAll) {
-            placement.begin();
-        } else if (fault.healedBy().isPresent()) {
+        if (fault.healedBy().isPresent()) {
             placement.cancel();
         }
         lab.ifPresent(port -> port.inject(fault).whenComplete((done, failure) -> {
             if (failure == null) {
                 windowThread.execute(this::showEffect);
             } else {
-                windowThread.execute(() -> onFailure.accept(fault, Failures.message(failure)));
+                windowThread.execute(() -> onFailure.accept(Optional.of(fault), Failures.message(failure)));
             }
         }));
     }

@@ -35,7 +35,7 @@ import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** The last part of a lab's repair: when all nodes are back, those that began as masters become masters again. Belongs to the window's thread. */
+/** The fail back of a lab: when all nodes are back, those that began as masters become masters again. Belongs to the window's thread. */
 final class PlacementRepair {
     /** The longest wait for a resumed move to begin. It first asks all its nodes, which takes long on a busy machine. */
     private static final long RESUME_MICROS = 60_000_000;

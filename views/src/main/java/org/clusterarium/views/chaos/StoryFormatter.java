@@ -299,7 +299,7 @@ public final class StoryFormatter {
                 messages.get(key, actor, subjects);
             case SPLIT_BRAIN ->
                 messages.get(names.topology().has(Capability.SLOTS) ? key + ".slots" : key, actor, subjects);
-            case FAIL_AGREED -> messages.get(step.needed() == 0 ? key + ".seen" : key, subjects, count, needed);
+            case FAIL_AGREED -> messages.get(step.needed() == 0 ? key + ".seen" : key, subjects, step.count(), needed);
             case RETURNED_EMPTY, PROMOTED_EMPTY -> messages.get(key, subjects, count, needed);
             case CLUSTER_DOWN -> messages.get(step.count() > 0 ? key + ".uncovered" : key, actor);
             case CLUSTER_UP -> messages.get(key);

@@ -32,6 +32,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.deployment.Verdict;
 import org.clusterarium.model.investigate.SlowCommand;
+import org.clusterarium.model.lesson.LabActions;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.text.QuotedWords;
 import org.clusterarium.model.topology.ClusterNode;
@@ -329,6 +330,10 @@ public final class ConsoleViewModel {
     }
 
     private void send(String line, NodeCommand command, List<NodeAddress> nodes) {
+        moment.deployment()
+                .get()
+                .flatMap(LabActions::of)
+                .ifPresent(actions -> nodes.forEach(node -> actions.sent(node, command, false)));
         run(line, command, nodes, answers -> {
             state.set(new State.Ready());
             add(new Entry.Answers(answers, nodes.size() > 1));

@@ -17,6 +17,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Hint;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Shortcuts;
@@ -38,9 +39,14 @@ public final class ExperimentView extends VBox {
      * @param texts of the bundle {@code Lesson}
      * @param open chooses a file and opens it; empty where files are not available
      * @param save chooses a file and saves to it; empty where files are not available
+     * @param saveLesson likewise, for the lesson that repeats what was done to the lab
      */
     public ExperimentView(
-            ExperimentViewModel viewModel, Messages texts, Optional<Runnable> open, Optional<Runnable> save) {
+            ExperimentViewModel viewModel,
+            Messages texts,
+            Optional<Runnable> open,
+            Optional<Runnable> save,
+            Optional<Runnable> saveLesson) {
         this.viewModel = viewModel;
         this.texts = texts;
         getStyleClass().add("experiment");
@@ -66,13 +72,12 @@ public final class ExperimentView extends VBox {
         begin = button("experiment.begin", viewModel::begin);
         begin.getStyleClass().add("accent");
         stop = button("experiment.stop", viewModel::stop);
-        FlowPane buttons = new FlowPane(
-                begin,
-                stop,
-                button("experiment.takeDown", viewModel::captureSteps),
-                button("experiment.add", () -> suggest("")));
+        FlowPane buttons = new FlowPane(begin, stop, button("experiment.add", () -> suggest("")));
+
         open.ifPresent(run -> buttons.getChildren().add(button("experiment.open", run)));
         save.ifPresent(run -> buttons.getChildren().add(button("experiment.save", run)));
+        Button lesson = button("experiment.saveLesson", () -> saveLesson.ifPresent(Runnable::run));
+        buttons.getChildren().add(lesson);
         buttons.getStyleClass().add("experiment-buttons");
         happened = new ScrollPane(outcome);
         happened.getStyleClass().add("bare-scroll");
@@ -80,6 +85,7 @@ public final class ExperimentView extends VBox {
         VBox.setVgrow(happened, Priority.ALWAYS);
         getChildren().setAll(buttons, area, problem, happened);
         updates = Subscription.combine(
+                viewModel.canBeLesson().subscribe(can -> Parts.show(lesson, can && saveLesson.isPresent())),
                 viewModel.text().subscribe(value -> show()),
                 viewModel.problem().subscribe(value -> show()),
                 viewModel.line().subscribe(value -> show()));

@@ -2,6 +2,7 @@ package org.clusterarium.views.lesson;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javafx.beans.property.ReadOnlyIntegerProperty;
@@ -17,12 +18,13 @@ import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.model.lesson.ExperimentProblem;
 import org.clusterarium.model.lesson.ExperimentRun;
 import org.clusterarium.model.lesson.ExperimentText;
+import org.clusterarium.model.lesson.LabActions;
 import org.clusterarium.model.lesson.Mistake;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** An experiment as text: written by hand or generated from the actions so far, and carried out on the lab that is shown. Needs no toolkit. */
+/** An experiment as text: written by hand, and carried out on the lab that is shown. Needs no toolkit. */
 public final class ExperimentViewModel {
     private static final long REFRESH_MICROS = 100_000;
 
@@ -131,11 +133,14 @@ public final class ExperimentViewModel {
         return driver.map(one -> one.run().typed()).orElse(List.of());
     }
 
-    /** Replaces the text with the steps that were done to the lab so far. */
-    public void captureSteps() {
-        moment.deployment()
-                .get()
-                .ifPresent(shown -> text.set(ExperimentText.of(shown.timeline(), ExperimentDriver.latest(shown))));
+    /** The lesson that repeats what was done to the lab so far; empty if no lesson can begin with such a lab. */
+    public Optional<String> asLesson(Locale language) {
+        return moment.deployment().get().flatMap(LabActions::of).map(actions -> SavedLesson.of(actions, language));
+    }
+
+    /** Whether {@link #asLesson} has a lesson. */
+    ObservableValue<Boolean> canBeLesson() {
+        return moment.deployment().map(shown -> shown.flatMap(LabActions::of).isPresent());
     }
 
     /** Lines that begin with what is written already, to choose from. */

@@ -69,6 +69,7 @@ public final class LessonReader {
             "masters",
             "replicas",
             "sentinels",
+            "quorum",
             "timeout",
             "seed",
             "port",
@@ -212,6 +213,7 @@ public final class LessonReader {
         NewLab.Kind kind = switch (wanted) {
             case "cluster" -> NewLab.Kind.CLUSTER;
             case "sentinel" -> NewLab.Kind.SENTINELS;
+            case "replication" -> NewLab.Kind.REPLICATION;
             case "servers" -> NewLab.Kind.SERVERS;
             default ->
                 throw new ExperimentProblem(
@@ -219,8 +221,10 @@ public final class LessonReader {
         };
         NewLab usual = kind.defaults();
         boolean isWatched = kind == NewLab.Kind.SENTINELS;
-        int masters =
-                number("masters", usual.masters(), isWatched ? 1 : NewLab.MIN_CLUSTER_MASTERS, NewLab.MAX_MASTERS);
+        int masters = kind == NewLab.Kind.REPLICATION
+                ? number("masters", 1, 1, 1)
+                : number("masters", usual.masters(), isWatched ? 1 : NewLab.MIN_CLUSTER_MASTERS, NewLab.MAX_MASTERS);
+        int sentinels = number("sentinels", usual.sentinels(), isWatched ? 1 : 0, isWatched ? NewLab.MAX_SENTINELS : 0);
         return new NewLab(
                 usual.kind(),
                 kind != NewLab.Kind.SERVERS
@@ -228,12 +232,13 @@ public final class LessonReader {
                 number("hosts", usual.hosts(), 1, NewLab.MAX_HOSTS),
                 masters,
                 number("replicas", usual.replicas(), 0, Math.min(NewLab.MAX_REPLICAS, NewLab.MAX_NODES / masters - 1)),
-                number("sentinels", usual.sentinels(), isWatched ? 1 : 0, isWatched ? NewLab.MAX_SENTINELS : 0),
+                sentinels,
                 number("timeout", usual.timeoutMillis(), NewLab.MIN_TIMEOUT_MILLIS, NewLab.MAX_TIMEOUT_MILLIS),
                 number("seed", 0),
                 "",
                 number("port", 0, 0, NewLab.maxPort(isWatched)),
-                Optional.ofNullable(settings.get("password")));
+                Optional.ofNullable(settings.get("password")),
+                number("quorum", 0, 0, sentinels));
     }
 
     private int number(String name, int otherwise, int min, int max) {

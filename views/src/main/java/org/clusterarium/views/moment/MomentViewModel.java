@@ -73,7 +73,7 @@ public final class MomentViewModel {
                     after.isEmpty() || clock().filter(time -> time.speed() == 1).isPresent());
             explainFromPresent();
             latestShownMicros = 0;
-            lostWrites.clear();
+
             shards = after.map(chosen -> new ShardHistory(chosen.timeline()));
             snapshot.set(DeploymentSnapshot.EMPTY);
             timeMicros.set(0);
@@ -477,12 +477,12 @@ public final class MomentViewModel {
         waiting.set(ofMessages > micros);
         snapshot.set(timeline.snapshotAt(micros));
         timeMicros.set(micros);
-        lostWrites.note(snapshot.get());
+        lostWrites.note(timeline, snapshot.get());
     }
 
     /** The lost writes by the last count that the window has shown up to this moment; 0 without one. */
     public long lostBefore() {
-        return lostWrites.at(timeMicros.get());
+        return timeline().map(past -> lostWrites.at(past, timeMicros.get())).orElse(0L);
     }
 
     /** The topology shown, with each node at the address at which it is asked. */

@@ -182,21 +182,21 @@ final class HostFigures {
                 && host.nodes().isEmpty()
                 && !name.equals(host.host().address());
         List<Switch.Kind> kinds = moment.isLab() && host.state() != ProcessState.UNKNOWN
-                ? List.of(Switch.Kind.MENU, isOff ? Switch.Kind.BOOT : Switch.Kind.KILL, Switch.Kind.ADD_NODE)
+                ? List.of(Switch.Kind.MENU, powerKind(host), Switch.Kind.ADD_NODE)
                 : isEmptyLabHost ? List.of(Switch.Kind.MENU, Switch.Kind.ADD_NODE) : List.of(Switch.Kind.MENU);
         for (Switch.Kind kind : kinds) {
-            boolean isPower = kind == Switch.Kind.KILL || kind == Switch.Kind.BOOT;
+            boolean isPower = kind.isPower();
             double width = isPower && footer.width() >= WORDED_FOOTER_WIDTH ? POWER_WIDTH : BUTTON;
             boolean leavesRoomForName = right - width - footer.left() >= MIN_NAME_WIDTH;
             // omit the add button on a host that is off, which needs the room for its stopwatch
             boolean isOffered = kind != Switch.Kind.ADD_NODE || (addsNodes && !isOff);
             if (leavesRoomForName && isOffered) {
-                Fault power = isOff ? new Fault.BootHost(name) : new Fault.KillHost(name);
+
                 add(
                         kind,
                         name,
                         Box.around(right - width / 2, footer.middleY(), width, Math.min(BUTTON, footer.height() - 6)),
-                        Optional.of(power).filter(any -> isPower));
+                        Optional.of(power(host)).filter(any -> isPower));
                 right -= width + 2;
             }
         }
@@ -205,9 +205,26 @@ final class HostFigures {
             // in a narrow picture, as on a phone, put the power button above the name; a single node leaves room there
             Box above = Box.around(
                     footer.middleX(), footer.top() - BUTTON / 2.0 + 6, Math.min(BUTTON, footer.width()), BUTTON - 4);
-            add(kinds.get(1), name, above, Optional.of(isOff ? new Fault.BootHost(name) : new Fault.KillHost(name)));
+            add(kinds.get(1), name, above, Optional.of(power(host)));
         }
         return right;
+    }
+
+    private static Switch.Kind powerKind(HostStatus host) {
+        return switch (host.state()) {
+            case KILLED -> Switch.Kind.BOOT;
+            case PAUSED -> Switch.Kind.RESUME;
+            case RUNNING, UNKNOWN -> Switch.Kind.KILL;
+        };
+    }
+
+    private static Fault power(HostStatus host) {
+        String name = host.host().name();
+        return switch (host.state()) {
+            case KILLED -> new Fault.BootHost(name);
+            case PAUSED -> new Fault.ResumeHost(name);
+            case RUNNING, UNKNOWN -> new Fault.KillHost(name);
+        };
     }
 
     private void add(Switch.Kind kind, String host, Box box, Optional<Fault> fault) {

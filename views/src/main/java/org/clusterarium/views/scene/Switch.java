@@ -15,11 +15,17 @@ public record Switch(Kind kind, String host, Box box, Optional<Fault> fault) {
     public enum Kind {
         KILL,
         BOOT,
+        RESUME,
         /** Opens the menu of the host. */
         MENU,
         ADD_NODE,
         ADD_HOST,
         CUT,
-        CONNECT
+        CONNECT;
+
+        /** Whether it is the button that stops the processes of a host, or lets them run again. */
+        public boolean isPower() {
+            return this == KILL || this == BOOT || this == RESUME;
+        }
     }
 }

@@ -22,6 +22,9 @@ public enum FileAction {
     SAVE_HANDOUT,
     OPEN_EXPERIMENT,
     SAVE_EXPERIMENT,
+
+    /** Saves a lesson that repeats what was done to the lab. */
+    SAVE_LESSON,
     /** Saves a screenshot of the window. */
     SAVE_PICTURE,
     /** Saves the time since the last fault as an animation. */

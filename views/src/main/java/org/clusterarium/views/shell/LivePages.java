@@ -30,12 +30,10 @@ import org.clusterarium.views.words.Messages;
 
 /** Makes the pages of the tab Live: those of the column, and the tables. */
 final class LivePages {
-    /** A shorter page would leave the story fewer than ten lines below the whole chaos panel; in em. */
-    private static final double MIN_HEIGHT_FOR_BOTH = 30;
 
     private LivePages() {}
 
-    /** The chaos panel above the story. Where both do not fit, the panel folds its switches. */
+    /** The chaos panel above the story.  */
     static Content chaos(Context context) {
         WindowViewModel window = context.window();
         Messages texts = context.texts(ChaosView.class, "Chaos");
@@ -47,15 +45,13 @@ final class LivePages {
         story.setPrefHeight(0);
         VBox.setVgrow(story, Priority.ALWAYS);
         ScrollPane page = DeploymentPages.scrolling(Parts.column("state-column", faults, story));
-        Runnable share = () -> panel.setCrowded(model.isStoryOpen()
-                && page.getHeight() < MIN_HEIGHT_FOR_BOTH * window.appearance().em());
+
         Subscription updates = Subscription.combine(
                 model.report().subscribe(story::show),
                 window.moment()
                         .snapshot()
                         .map(ChaosViewModel::hintKey)
                         .subscribe(key -> story.setPlaceholder(texts.get(key))),
-                Changes.follow(share, model.report(), model.hosts(), model.displaced(), page.heightProperty()),
                 window.navigation().chaos().subscribe(isOpen -> Parts.show(faults, isOpen)),
                 panel::dispose);
         return new Content(page, elapsed -> {}, updates::unsubscribe);
@@ -92,7 +88,8 @@ final class LivePages {
                 context.window().experiment(),
                 context.texts(ExperimentView.class, "Lesson"),
                 context.window().files(FileAction.OPEN_EXPERIMENT).get(),
-                context.window().files(FileAction.SAVE_EXPERIMENT).get());
+                context.window().files(FileAction.SAVE_EXPERIMENT).get(),
+                context.window().files(FileAction.SAVE_LESSON).get());
         return new Content(DeploymentPages.scrolling(view), elapsed -> {}, view::dispose);
     }
 

@@ -11,6 +11,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.words.Messages;
@@ -66,6 +67,10 @@ final class StartView extends HBox {
             add("lab", lab, program.startLab());
             program.showcase().get().thenAccept(played -> window.onWindowThread(() -> picture.show(played)));
         });
+        window.labs()
+                .get()
+                .ifPresent(
+                        labs -> add("sentinels", new Button(), () -> window.start(NewLab.Kind.SENTINELS.defaults())));
         window.connections().get().ifPresent(known -> {
             known.saved().stream()
                     .limit(MAX_SAVED)

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.input.KeyCombination;
 import org.clusterarium.model.deployment.Fault;
-import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
@@ -357,9 +356,9 @@ final class WindowActions {
         Optional<String> obstacle = lab.obstacle().map(this::text);
         Supplier<Optional<String>> same = () -> obstacle;
         List<WindowAction> actions = new ArrayList<>();
-        List<HostStatus> hosts = window.moment().snapshot().get().hosts();
-        for (HostStatus host : hosts) {
-            String name = host.host().name();
+        List<HostControl> hosts = HostControl.of(window.moment());
+        for (HostControl host : hosts) {
+            String name = host.name();
             if (host.state() == ProcessState.KILLED) {
                 actions.add(fault("bootHost", name, same, new Fault.BootHost(name)));
             } else if (host.state() != ProcessState.UNKNOWN) {
@@ -371,21 +370,24 @@ final class WindowActions {
         }
         if (!actions.isEmpty()) {
             actions.add(fault("healAll", "", same, new Fault.HealAll()));
+            actions.add(
+                    new WindowAction("failBack", messages.get("action.failBack"), List.of(), obstacle, lab::failBack));
         }
         return actions;
     }
 
     /** The additional faults of a host and its nodes, for the command palette. */
-    private Stream<WindowAction> furtherFaults(HostStatus host) {
+    private Stream<WindowAction> furtherFaults(HostControl host) {
         NodeNames names = NodeNames.of(window.moment().snapshot().get());
         FaultWords words = new FaultWords(messages.locale());
         Stream<Fault> ofNodes = host.nodes().stream()
+                .map(HostControl.NodeControl::id)
                 .flatMap(node -> host.state() == ProcessState.KILLED
                         ? Stream.of(new Fault.BootNode(node))
                         : Stream.of(new Fault.KillNode(node), new Fault.PauseNode(node)));
-        return Stream.concat(
-                        ofNodes,
-                        HostControl.otherFaults(host.host().name(), host.state() != ProcessState.KILLED).stream())
+        Stream<Fault> power = host.power().stream()
+                .filter(fault -> !(fault instanceof Fault.KillHost || fault instanceof Fault.BootHost));
+        return Stream.concat(ofNodes, Stream.concat(power, host.otherFaults().stream()))
                 .filter(lab::isPossible)
                 .map(fault -> new WindowAction(
                         "fault " + words.of(fault),

@@ -15,6 +15,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
@@ -68,9 +69,7 @@ final class WindowContent extends StackPane {
         messages = Messages.of(WindowView.class, "Shell", language);
         window.lesson().setLanguage(language);
         Parts.style(this, WindowView.class, "Shell.css");
-        FaultWords faults = new FaultWords(language);
-        lab = new LabControl(
-                window.moment(), window.windowThread(), (fault, reason) -> showFaultFailure(faults.of(fault), reason));
+        lab = new LabControl(window.moment(), window.windowThread(), this::showFaultFailure);
         dialogs = new ConnectionDialogs(window, language);
         wizards = new WizardDialogs(window, language);
         new FindingButtons(window, wizards, lab, dialogs, language).install();
@@ -337,7 +336,8 @@ final class WindowContent extends StackPane {
                 .ifPresent(view -> focus.focusOnNextFrame(() -> view));
     }
 
-    private void showFaultFailure(String what, String reason) {
+    private void showFaultFailure(Optional<Fault> fault, String reason) {
+        String what = fault.map(new FaultWords(messages.locale())::of).orElse(messages.get("action.failBack"));
         window.showNotice(new Notice(Notice.Severity.WARNING, messages.get("fault.failed", what, reason)));
     }
 

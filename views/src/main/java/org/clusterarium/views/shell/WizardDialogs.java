@@ -12,21 +12,25 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.operation.StagedPlanViewModel;
 import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardView;
 import org.clusterarium.views.wizard.WizardViewModel;
+import org.clusterarium.views.wizard.addnode.QuickAdd;
 import org.clusterarium.views.wizard.catalog.WizardCatalog;
 import org.clusterarium.views.wizard.catalog.WizardForms;
 import org.clusterarium.views.wizard.catalog.WizardGate;
@@ -42,6 +46,9 @@ final class WizardDialogs extends StackPane {
     private final Subscription deployments;
     private Optional<String> connectionAwaitingCreation = Optional.empty();
     private Optional<WizardView> view = Optional.empty();
+
+    /** Whether a node starts whose plan has not begun. A double click must not start a second one. */
+    private boolean isAddingNode;
 
     WizardDialogs(WindowViewModel window, Locale language) {
         this.window = window;
@@ -62,7 +69,10 @@ final class WizardDialogs extends StackPane {
         window.staged().setReplanner(frame::replan);
         setPickOnBounds(false);
         // subscribe after the wizard frame, which closes the open wizard when another deployment is shown
-        deployments = window.moment().deployment().subscribe(shown -> shown.ifPresent(this::createIfAwaited));
+        deployments = window.moment().deployment().subscribe(shown -> {
+            isAddingNode = false;
+            shown.ifPresent(this::createIfAwaited);
+        });
     }
 
     /** Opens the wizard that makes a cluster as soon as the connection to its empty servers is shown. */
@@ -124,16 +134,28 @@ final class WizardDialogs extends StackPane {
         open(WizardCatalog.request(kind, node, host, language));
     }
 
-    /** Opens the wizard that adds a node on a host of a lab; without a name, on a new host. It says why if it cannot. */
+    /** Adds a node to a host of a lab at once; without a name, to a new host. It says why if it cannot. */
     void addNode(Optional<String> host) {
-        gate.obstacle(WizardKind.ADD_NODE)
-                .ifPresentOrElse(
-                        reason -> window.showNotice(
-                                new Notice(Notice.Severity.INFO, gate.refusal(WizardKind.ADD_NODE, reason))),
-                        () -> open(
-                                WizardKind.ADD_NODE,
-                                Optional.empty(),
-                                host.or(() -> Optional.of(WizardCatalog.NEW_HOST))));
+        MomentViewModel moment = window.moment();
+        Optional<String> obstacle = gate.obstacle(WizardKind.ADD_NODE);
+        if (obstacle.isPresent()) {
+            window.showNotice(new Notice(Notice.Severity.INFO, gate.refusal(WizardKind.ADD_NODE, obstacle.get())));
+        } else if (!isAddingNode) {
+            isAddingNode = true;
+            moment.resumeSimulation();
+            Lab lab = moment.deployment().get().flatMap(Deployment::lab).orElseThrow();
+            QuickAdd.start(
+                            lab,
+                            moment.operations().orElseThrow(),
+                            moment.snapshot().get(),
+                            host)
+                    .whenComplete((begun, failure) -> window.onWindowThread(() -> {
+                        isAddingNode = false;
+                        if (failure != null) {
+                            window.showNotice(new Notice(Notice.Severity.WARNING, Failures.message(failure)));
+                        }
+                    }));
+        }
     }
 
     void addSentinel() {

@@ -81,7 +81,7 @@ final class HostSwitches extends Group {
 
     /** Maps opposite actions to one kind, because they share a button. */
     private static Switch.Kind positionKind(Switch.Kind kind) {
-        return kind == Switch.Kind.BOOT ? Switch.Kind.KILL : kind == Switch.Kind.CONNECT ? Switch.Kind.CUT : kind;
+        return kind.isPower() ? Switch.Kind.KILL : kind == Switch.Kind.CONNECT ? Switch.Kind.CUT : kind;
     }
 
     private void configure(Button button, Switch one) {
@@ -102,8 +102,8 @@ final class HostSwitches extends Group {
         button.setContentDisplay(button.getText().isEmpty() ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT);
         button.setGraphic(new FontIcon(
                 switch (one.kind()) {
-                    case KILL -> "mdi2p-power";
-                    case BOOT -> "mdi2p-play";
+                    case KILL -> "mdi2c-close-octagon-outline";
+                    case BOOT, RESUME -> "mdi2p-play";
                     case MENU -> "mdi2d-dots-vertical";
                     case ADD_NODE, ADD_HOST -> "mdi2p-plus";
                     case CUT -> "mdi2c-content-cut";

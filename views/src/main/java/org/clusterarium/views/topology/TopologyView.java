@@ -198,7 +198,7 @@ public final class TopologyView extends VBox implements FrameView {
             case MENU -> pointer.showMenu(pressed.host(), button);
             case ADD_NODE -> onAddNode.accept(Optional.of(pressed.host()));
             case ADD_HOST -> onAddNode.accept(Optional.empty());
-            case KILL, BOOT, CUT, CONNECT ->
+            case KILL, BOOT, RESUME, CUT, CONNECT ->
                 lab.ifPresent(control -> pressed.fault().ifPresent(control::inject));
         }
     }

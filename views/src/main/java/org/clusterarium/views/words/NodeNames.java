@@ -23,7 +23,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 
 /**
- * Short names of nodes for a screen. Nodes of a lab have {@link LabNames} from their first role on. Other nodes are named by the host's number and the port, e.g.
+ * Short names of nodes for a screen. Nodes of a lab have {@link LabNames} from their first role on, and n1, n2 … before. Other nodes are named by the host's number and the port, e.g.
  * {@code 01:6382}; the whole host name where it does not end in digits. A host that has no name but an address is named in full, and left out where it is the only
  * one. Nodes that a snapshot does not know are named by the start of their id.
  */
@@ -85,8 +85,20 @@ public final class NodeNames {
                 .forEach(peer -> names.computeIfAbsent(
                         new NodeId(peer.id()),
                         unseen -> of(onlyHost, hostName(snapshot, peer.address()), peer.address())));
+        numberServers(snapshot, names);
         names.putAll(new LabNames(snapshot.hosts()).all());
         return new NodeNames(names, snapshot);
+    }
+
+    /** Numbers the servers of a lab host by host, as the placeholders of lessons do. Their ports are the same on all hosts. */
+    private static void numberServers(DeploymentSnapshot snapshot, Map<NodeId, String> names) {
+        List<NodeId> servers = snapshot.hosts().stream()
+                .filter(host -> host.names().isPresent())
+                .flatMap(host -> host.nodes().stream())
+                .toList();
+        for (int i = 0; i < servers.size(); i++) {
+            names.replace(servers.get(i), "n" + (i + 1));
+        }
     }
 
     private static String unlocated(ClusterNode node) {

@@ -4,16 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
-import javafx.scene.layout.StackPane;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
-import org.clusterarium.model.deployment.Fault;
-import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -64,25 +60,5 @@ class ChaosRoomTest {
                     .isLessThan(4 * drawn.getLayoutBounds().getHeight());
             stage.close();
         });
-    }
-
-    @Test
-    void aHostNeedsNoMoreRoomThanItsNameAndItsButtons() {
-        HostControlCard card = FxStage.onFx(() -> {
-            HostControl host = new HostControl(
-                    "host01",
-                    ProcessState.RUNNING,
-                    true,
-                    false,
-                    List.of(),
-                    List.of(),
-                    new Fault.Partition(List.of("host01")));
-            HostControlCard made = new HostControlCard(
-                    host, new LabControl(new MomentViewModel(), Runnable::run, (fault, reason) -> {}), texts);
-            made.show(host, Optional.empty());
-            return made;
-        });
-        FxStage.show(new StackPane(card), Theme.DARK, 400, 100);
-        FxStage.onFx(() -> assertThat(card.minWidth(-1)).isLessThan(card.prefWidth(-1) - 10));
     }
 }

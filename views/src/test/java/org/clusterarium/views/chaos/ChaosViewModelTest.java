@@ -14,6 +14,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.SlotRange;
@@ -66,9 +67,20 @@ class ChaosViewModelTest {
         moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.END)));
         assertThat(new LabNames(moment.snapshot().get().hosts()).all()).isEmpty();
         assertThat(chaos.displaced().get()).isTrue();
+        assertThat(chaos.canHeal()).as("no fault is left").isFalse();
+        assertThat(chaos.canFailBack()).isTrue();
 
         moment.seek(SampleDeployment.START);
         assertThat(chaos.displaced().get()).isFalse();
+    }
+
+    @Test
+    void aPausedHostOffersResumeFirst() {
+        HostControl host = new HostControl(
+                "host01", ProcessState.PAUSED, true, false, List.of(), List.of(), new Fault.HealPartition());
+
+        assertThat(host.power()).startsWith(new Fault.ResumeHost("host01")).contains(new Fault.KillHost("host01"));
+        assertThat(host.otherFaults()).doesNotContain(new Fault.PauseHost("host01"));
     }
 
     @Test

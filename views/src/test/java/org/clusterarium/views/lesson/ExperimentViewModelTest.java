@@ -63,13 +63,11 @@ class ExperimentViewModelTest {
     }
 
     @Test
-    void linesAreCompletedAndWhatWasDoneIsTakenDown() {
+    void linesAreCompleted() {
         sample.setNow(SampleDeployment.END);
         moment.deployment().set(Optional.of(sample));
         assertThat(experiment.suggestions("cut")).contains("cut off host01");
         assertThat(experiment.suggestions("until p")).containsExactly("until promoted");
-        experiment.captureSteps();
-        assertThat(experiment.text().get()).startsWith("kill host02\n").contains("until promoted");
     }
 
     @ParameterizedTest

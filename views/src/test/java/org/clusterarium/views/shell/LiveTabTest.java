@@ -110,11 +110,11 @@ class LiveTabTest extends LiveTabFixture {
     @Test
     void nothingMovesDuringAFailover() {
         openLab(1280, 720);
-        List<Bounds> before = List.of(picture(), place("#further-host01"), place("#timeline-phases"));
+        List<Bounds> before = List.of(picture(), place("#weather"), place("#timeline-phases"));
 
         for (long micros : List.of(SampleDeployment.KILL - 1, SampleDeployment.FAIL, SampleDeployment.COVERED)) {
             act(() -> window.moment().seek(micros));
-            assertThat(List.of(picture(), place("#further-host01"), place("#timeline-phases")))
+            assertThat(List.of(picture(), place("#weather"), place("#timeline-phases")))
                     .isEqualTo(before);
         }
     }
@@ -124,7 +124,7 @@ class LiveTabTest extends LiveTabFixture {
         open(1440, 900, Locale.ENGLISH, new SampleDeployment(SampleDeployment.BOOT - 1));
         Bounds room = place(".story-scroll");
 
-        assertThat(room.getMinY()).isGreaterThan(place("#kill-host03").getMaxY());
+        assertThat(room.getMinY()).isGreaterThan(place("#weather").getMaxY());
         assertThat(FxStage.onFx(() -> view.lookupAll("#story .story-line").stream()
                         .filter(line -> room.contains(place(line)))
                         .count()))
@@ -132,19 +132,17 @@ class LiveTabTest extends LiveTabFixture {
 
         press("#chaos-toggle");
         assertThat(isShown(".chaos")).isFalse();
-        assertThat(place(".story-scroll").getHeight()).isGreaterThan(room.getHeight() + 100);
+        assertThat(place(".story-scroll").getHeight()).isGreaterThan(room.getHeight() + 50);
     }
 
     @Test
-    void besideAFailedPlanTheStoryKeepsItsRoomAndTheSwitchesAreOneClickAway() {
+    void besideAFailedPlanTheStoryKeepsItsRoomAndTheSwitchesStayInSight() {
         SampleDeployment lab = new SampleDeployment(SampleDeployment.START);
         open(1280, 720, Locale.ENGLISH, lab.offering(port));
         act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
         act(() -> window.operations().apply());
         act(() -> port.happens(
                 new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(StepObstacle.SAID, "BUSYKEY"))));
-        assertThat(isShown("#kill-host03")).isTrue();
-
         act(() -> {
             lab.setNow(SampleDeployment.FAIL);
             view.renderFrame(SampleDeployment.FAIL - SampleDeployment.START);
@@ -154,8 +152,7 @@ class LiveTabTest extends LiveTabFixture {
         assertThat(place(".story-scroll").getHeight()).isGreaterThan(160);
         assertThat(isShown("#writes-running")).isTrue();
         assertThat(isShown("#heal-all")).isTrue();
-        press("#chaos-expander");
-        assertThat(isShown("#kill-host03")).isTrue();
+        assertThat(isShown("#picture-kill-host03")).isTrue();
     }
 
     @Test
@@ -286,7 +283,10 @@ class LiveTabTest extends LiveTabFixture {
         FxStage.onFx(() -> items.ofHost("host02").forEach(MenuItem::fire));
 
         assertThat(lab.injected())
-                .startsWith(new Fault.KillHost("host02"), new Fault.Partition(List.of("host02")))
+                .startsWith(
+                        new Fault.KillHost("host02"),
+                        new Fault.PowerOffHost("host02"),
+                        new Fault.Partition(List.of("host02")))
                 .containsAll(FaultLines.usual("host02", true).stream()
                         .filter(fault -> fault.isPossibleIn(lab.kind()))
                         .toList());

@@ -206,7 +206,7 @@ class WindowViewTest {
 
     @Test
     void killingAHostReachesTheLab() {
-        robot.clickOn("#kill-host03");
+        robot.clickOn("#picture-kill-host03");
 
         assertThat(sample.injected()).containsExactly(new Fault.KillHost("host03"));
     }
@@ -216,7 +216,7 @@ class WindowViewTest {
         FxStage.onFx(() -> window.moment().seek(SampleDeployment.KILL - 1_000_000));
         WaitForAsyncUtils.waitForFxEvents();
 
-        assertThat(find("#kill-host02").isDisabled()).isTrue();
+        assertThat(find("#picture-kill-host02").isDisabled()).isTrue();
         assertThat(text("#health-state")).isEqualTo("Healthy");
     }
 

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.views.SampleCrowd;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -75,5 +76,24 @@ class ClientLineTest {
 
         moment.seek(SampleDeployment.START);
         assertThat(moment.lostBefore()).isZero();
+    }
+
+    @Test
+    void theLastCountOutlivesAVisitToAnotherDeployment() {
+        SampleDeployment lab = new SampleDeployment(SampleDeployment.END);
+        MomentViewModel moment = new MomentViewModel();
+        moment.deployment().set(Optional.of(lab));
+        long later = SampleDeployment.END + 1_000_000;
+        ProbeReport uncounted = new ProbeReport(100, 7, OptionalLong.empty(), List.of());
+        ((RecordedTimeline) lab.timeline())
+                .append(new DeploymentSnapshot(
+                        later, served.topology(), served.hosts(), served.nodes(), served.health(), uncounted));
+        lab.setNow(later);
+
+        moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.START)));
+        assertThat(moment.lostBefore()).isZero();
+        moment.deployment().set(Optional.of(lab));
+
+        assertThat(moment.lostBefore()).isEqualTo(3);
     }
 }

@@ -88,7 +88,7 @@ final class PagePicture {
 
     private void writeButton(JsonText json, Switch one, Messages texts) {
         Fault fault = fault(one);
-        boolean isPower = one.kind() == Switch.Kind.KILL || one.kind() == Switch.Kind.BOOT;
+        boolean isPower = one.kind().isPower();
         json.begin('{')
                 .put("id", id(one))
                 .put("host", one.host())
@@ -105,7 +105,7 @@ final class PagePicture {
     /** The id of a button. Kill and Boot share one, so that the button keeps the focus. */
     private static String id(Switch one) {
         String place = switch (one.kind()) {
-            case KILL, BOOT -> "power-";
+            case KILL, BOOT, RESUME -> "power-";
             case MENU -> "link-";
             default -> "gap-";
         };

@@ -33,8 +33,6 @@ import org.clusterarium.views.words.Messages;
 
 /** The wizard that adds a node: where the empty node is, and which role it gets. The first page checks that it can join. A lab starts the node itself. */
 public final class AddNodeViewModel extends WizardRequest {
-    /** A placeholder for a host's name, which makes the lab add a new host. */
-    public static final String NEW_HOST = "+";
 
     /** The kind of node that a lab without a cluster starts. */
     public enum Kind {
@@ -73,7 +71,7 @@ public final class AddNodeViewModel extends WizardRequest {
 
     /**
      * @param wantedMaster the master that needs a replica
-     * @param wantedHost the lab host that the user preselected, or {@link #NEW_HOST}
+     * @param wantedHost the lab host that the user preselected
      */
     public AddNodeViewModel(Optional<NodeId> wantedMaster, Optional<String> wantedHost, Locale language) {
         this(wantedMaster.map(any -> Role.REPLICA_OF_CHOSEN), wantedMaster, wantedHost, language);
@@ -119,7 +117,6 @@ public final class AddNodeViewModel extends WizardRequest {
     private void offer(LabHosts known) {
         hosts.set(known.names());
         host.set(wantedHost
-                .map(name -> name.equals(NEW_HOST) ? known.newHostName() : name)
                 .filter(hosts.get()::contains)
                 .orElse(
                         kind.get() == Kind.SENTINEL

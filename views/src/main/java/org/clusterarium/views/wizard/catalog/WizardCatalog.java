@@ -20,8 +20,6 @@ import org.clusterarium.views.wizard.restore.RestoreViewModel;
 
 /** Makes the request of every wizard. {@link WizardForms} makes its pages. */
 public final class WizardCatalog {
-    /** A placeholder for a host's name, which makes {@link WizardKind#ADD_NODE} begin with a new host. */
-    public static final String NEW_HOST = AddNodeViewModel.NEW_HOST;
 
     private WizardCatalog() {}
 

@@ -49,7 +49,9 @@ public final class NewLabView extends StackPane {
                         viewModel.kind(),
                         viewModel.simulated(),
                         viewModel.masters(),
-                        viewModel.replicas()));
+                        viewModel.replicas(),
+                        viewModel.sentinels(),
+                        viewModel.quorum()));
         form = new DialogForm("new-lab", texts::get);
         Node kind = form.choice("kind", NewLab.Kind.values(), viewModel.kind()).getLabelFor();
         addFields();
@@ -81,6 +83,8 @@ public final class NewLabView extends StackPane {
     private String hint() {
         if (viewModel.nodes() > NewLab.MAX_NODES) {
             return texts.get("hint.tooMany", viewModel.nodes(), NewLab.MAX_NODES);
+        } else if (viewModel.isQuorumTooHigh()) {
+            return texts.get("hint.quorum", viewModel.sentinels().get());
         }
         return texts.get(
                 viewModel.simulated().get()
@@ -97,6 +101,7 @@ public final class NewLabView extends StackPane {
         Spinner<Integer> sentinels = number("sentinels", viewModel.sentinels(), 0, MAX_SENTINELS);
         range(sentinels).minProperty().bind(viewModel.minSentinels());
         sentinels.disableProperty().bind(viewModel.kind().map(chosen -> chosen != NewLab.Kind.SENTINELS));
+        number("quorum", viewModel.quorum(), 1, MAX_SENTINELS).disableProperty().bind(sentinels.disableProperty());
         Spinner<Integer> timeout = spinner(viewModel.timeoutMillis(), MIN_MILLIS, MAX_MILLIS, MIN_MILLIS);
         timeout.disableProperty().bind(masters.disableProperty());
         field("timeout", timeout)

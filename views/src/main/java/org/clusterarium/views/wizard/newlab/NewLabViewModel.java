@@ -25,12 +25,14 @@ public final class NewLabViewModel {
     private final IntegerProperty masters = new SimpleIntegerProperty();
     private final IntegerProperty replicas = new SimpleIntegerProperty();
     private final IntegerProperty sentinels = new SimpleIntegerProperty();
+    private final IntegerProperty quorum = new SimpleIntegerProperty();
     private final IntegerProperty timeoutMillis = new SimpleIntegerProperty();
     private final IntegerProperty seed = new SimpleIntegerProperty();
 
     /** @param start starts what was chosen */
     public NewLabViewModel(Consumer<NewLab> start) {
         this.start = start;
+        sentinels.subscribe(count -> quorum.set(NewLab.majority(count.intValue())));
         kind.subscribe(chosen -> {
             // set the minimums first, or a spinner would reject a smaller value
             minMasters.set(chosen == NewLab.Kind.SENTINELS || chosen == NewLab.Kind.REPLICATION ? 1 : 3);
@@ -64,21 +66,26 @@ public final class NewLabViewModel {
         return masters.get() * (replicas.get() + 1);
     }
 
-    /** Starts the lab and closes the dialog, unless it has too many nodes. */
+    boolean isQuorumTooHigh() {
+        return kind.get() == NewLab.Kind.SENTINELS && quorum.get() > sentinels.get();
+    }
+
+    /** Starts the lab and closes the dialog, unless it has too many nodes or too few Sentinels. */
     public void start() {
-        if (nodes() > NewLab.MAX_NODES) {
+        if (nodes() > NewLab.MAX_NODES || isQuorumTooHigh()) {
             return;
         }
         open.set(false);
         start.accept(new NewLab(
-                kind.get(),
-                simulated.get() && kind.get() != NewLab.Kind.SERVERS,
-                hosts.get(),
-                masters.get(),
-                replicas.get(),
-                sentinels.get(),
-                timeoutMillis.get(),
-                seed.get()));
+                        kind.get(),
+                        simulated.get() && kind.get() != NewLab.Kind.SERVERS,
+                        hosts.get(),
+                        masters.get(),
+                        replicas.get(),
+                        sentinels.get(),
+                        timeoutMillis.get(),
+                        seed.get())
+                .withQuorum(quorum.get() == NewLab.majority(sentinels.get()) ? 0 : quorum.get()));
     }
 
     /** The fewest masters: with fewer than three, no election is possible. */
@@ -118,6 +125,11 @@ public final class NewLabViewModel {
 
     public IntegerProperty sentinels() {
         return sentinels;
+    }
+
+    /** The quorum of the Sentinels. Changing their number sets it to a majority. */
+    public IntegerProperty quorum() {
+        return quorum;
     }
 
     public IntegerProperty timeoutMillis() {

@@ -61,7 +61,7 @@ class AddNodeViewModelTest {
     void theHostThatThePersonPointedAtIsChosen() {
         assertThat(openAt("host02").host().get()).isEqualTo("host02");
 
-        AddNodeViewModel request = openAt(WizardCatalog.NEW_HOST);
+        AddNodeViewModel request = openAt("host04");
         assertThat(request.hostLabel(request.host().get())).isEqualTo("A new host (host04)");
     }
 

@@ -12,6 +12,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.lesson.LabActions;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
@@ -96,9 +97,15 @@ record LabGuide(
         poll.run();
     }
 
+    @Override
+    public void starting(Plan plan) {
+        LabActions.of(lab).ifPresent(actions -> actions.beginning(plan));
+    }
+
     /** Removes from the lab the nodes and Sentinels that a finished plan has taken out. Otherwise they would come back with the next boot of their host. */
     @Override
     public void stopped(OperationState operation) {
+        LabActions.of(lab).ifPresent(actions -> actions.stopped(operation));
         if (operation.phase() != OperationState.OperationPhase.DONE) {
             return;
         }

@@ -1,7 +1,6 @@
 package org.clusterarium.app.engine.monitor.lab;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +27,7 @@ import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
+import org.clusterarium.model.lesson.LabActions;
 import org.clusterarium.model.observe.LabMembers;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.ReplicationAssembler;
@@ -254,11 +254,17 @@ public final class LabSession implements AutoCloseable {
         if (disturbances.hasNew(lab.timeline())) {
             probe.forgetCheck();
         }
-        return Surroundings.ofLab(lab.hosts(), lab.nodes(), lab.sentinels(), Optional.of(Map.of()), probe.report());
+        return Surroundings.ofLab(
+                lab.hosts(), lab.nodes(), lab.sentinels(), lab.actions().map(LabActions::newcomers), probe.report());
     }
 
     /** The {@link Lab} interface that the session exposes. Each fault triggers a poll at once. */
-    private final class Faults implements Lab {
+    private final class Faults implements LabActions.Source {
+        @Override
+        public Optional<LabActions> actions() {
+            return lab.actions();
+        }
+
         @Override
         public CompletionStage<Void> inject(Fault fault) {
             return LabSession.this.inject(fault);

@@ -336,7 +336,8 @@ public final class OperationRunner {
                                     context.routes(),
                                     context.servers().time()),
                             context.now(),
-                            planned));
+                            planned,
+                            planned instanceof PlanStep.Forget forget ? context.absentFrom(forget) : List.of()));
         }
         running.put(number, RunningStep.start(context, Step.of(context, planned)));
     }

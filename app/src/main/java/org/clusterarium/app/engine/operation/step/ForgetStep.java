@@ -41,6 +41,12 @@ record ForgetStep(PlanStep.Forget step) implements Step {
             // its master may have died during earlier steps, and no node would vote for a forgotten replica
             new PlannedRoles(io).requireDispensable(step);
         }
+        // a member that was down when the plan was made may be back by now
+        io.askEach(
+                io.context().absentFrom(step).stream()
+                        .map(io.context()::addressOf)
+                        .toList(),
+                command(step.node()));
         Deadline deadline = io.deadline(TIMEOUT);
         Set<NodeId> pending = new HashSet<>(step.by());
         while (true) {

@@ -337,4 +337,16 @@ public final class StepContext {
                 && server.masterAddress().port() == addressOf(master).port()
                 && members().stream().noneMatch(member -> ServerRole.follows(server, member));
     }
+
+    /** The members that stay in the cluster, but that a plan does not tell to forget a node, because they were down. */
+    public List<NodeId> absentFrom(PlanStep.Forget step) {
+        List<NodeId> leaving = plan.steps().stream()
+                .flatMap(other -> other instanceof PlanStep.Forget forget ? Stream.of(forget.node()) : Stream.empty())
+                .toList();
+        return now.nodes().stream()
+                .filter(node -> !step.by().isEmpty() && !node.has(NodeFlag.HANDSHAKE) && !node.has(NodeFlag.NOADDR))
+                .map(ClusterNode::id)
+                .filter(node -> !step.by().contains(node) && !leaving.contains(node) && !node.equals(step.node()))
+                .toList();
+    }
 }

@@ -40,12 +40,17 @@ public final class ReadBack {
     private final ServerReader reader;
     private final ClusterTopology before;
     private final PlanStep step;
+    private final List<NodeId> absent;
     private final SentinelReadBack sentinels;
     private Supplier<Verification> importCheck = () -> VIEWS;
     private final Map<NodeAddress, KeyRemovals.Counters> countersBefore = new HashMap<>();
 
-    /** @param before the deployment when the operation began, or was resumed */
-    public ReadBack(ServerReader reader, ClusterTopology before, PlanStep step) {
+    /**
+     * @param before the deployment when the operation began, or was resumed
+     * @param absent the members that were down, and may have missed a CLUSTER FORGET
+     */
+    public ReadBack(ServerReader reader, ClusterTopology before, PlanStep step, List<NodeId> absent) {
+        this.absent = absent;
         this.reader = reader;
         this.before = before;
         this.step = step;
@@ -93,8 +98,8 @@ public final class ReadBack {
                     PlanStep.CloseSlots _,
                     PlanStep.DeleteSlots _,
                     PlanStep.Meet _,
-                    PlanStep.AwaitAgreement _,
-                    PlanStep.Forget _ -> VIEWS;
+                    PlanStep.AwaitAgreement _ -> VIEWS;
+            case PlanStep.Forget forget -> checkForgotten(forget.node());
             case PlanStep.Failover failover ->
                 lockedOutFollower(failover.master(), failover.replica()).orElse(ROLES);
             case SentinelStep.FailOver failover ->
@@ -127,6 +132,16 @@ public final class ReadBack {
             case PlanStep.RestoreData _ -> checkRestore(sentKeys);
             case PlanStep.MoveSlots _ -> throw new IllegalArgumentException("A move needs a MoveCheck");
         });
+    }
+
+    /** A member that has missed CLUSTER FORGET tells the others of the removed node when it returns. */
+    private Verification checkForgotten(NodeId node) {
+        List<NodeId> missed = absent.stream()
+                .filter(member -> !ServerReader.attempt(
+                                () -> passIf(reader.view(member).node(node).isEmpty(), member, VIEWS))
+                        .equals(VIEWS))
+                .toList();
+        return missed.isEmpty() ? VIEWS : Verification.unverified(CheckResult.CHECK_NOT_FORGOTTEN, missed, node);
     }
 
     private static Verification passIf(boolean isChanged, NodeId node, Verification passed) {

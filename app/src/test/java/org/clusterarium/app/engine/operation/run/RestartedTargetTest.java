@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.app.engine.operation.run.TestOperations.done;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -137,7 +138,9 @@ class RestartedTargetTest {
             TestOperations.awaitPhase(operations, OperationPhase.DONE);
 
             assertThat(TestOperations.now(operations).state().result().unverifiedReasons())
-                    .contains(Reason.of(CheckResult.CHECK_NOT_FORGOTTEN, dead, leaving))
+                    .anyMatch(reason -> reason.what() == CheckResult.CHECK_NOT_FORGOTTEN
+                            && ((List<?>) reason.facts().getFirst()).contains(dead)
+                            && reason.facts().getLast().equals(leaving))
                     .extracting(Reason::what)
                     .contains(Leftover.REPLICA_NOT_MOVED);
         }
