@@ -40,7 +40,7 @@ function readAddress(hash) {
     moves: parts.get('moves') ?? '',
     at: parts.has('at') ? number('at') : null,
     shown: parts.get('shown'),
-    since: isEarlier ? number('since') : null,
+    since: isEarlier && parts.has('run') ? number('since') : null,
   };
 }
 
