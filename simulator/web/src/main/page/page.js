@@ -182,8 +182,8 @@ function step(go) {
 let worded = 0;
 /** @param isNews whether the words must be read again, even if the scene is the same */
 function draw(isNews) {
-  isStale = false;
   const isNewScene = picture.draw(!course?.isGuided(), !isPlaying);
+  isStale = picture.isTurning;
   // the next step can be explained in the same scene
   if (!isNews && !isNewScene && performance.now() - worded < 100) return;
   worded = performance.now();

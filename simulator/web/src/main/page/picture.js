@@ -38,10 +38,31 @@ class Picture {
   listen(canvas) {
     canvas.onpointerdown = event => event.isPrimary && event.button === 0 && this.grab(event);
     canvas.onpointermove = event => event.isPrimary && this.move(this.point(event));
-    canvas.onpointerup = event => event.isPrimary && this.release(() => this.page.dropped(simulator.drop()));
+    canvas.onpointerup = event => event.isPrimary && this.release(() => {
+      this.page.dropped(simulator.drop());
+      if (!this.grip.isDrag) this.click(...this.grip.from);
+    });
     canvas.onpointercancel = () => this.release(() => simulator.cancelDrag());
+    for (const kind of ['pointerdown', 'keydown']) document.addEventListener(kind, () => write($('card'), ''));
+    $('gossip').onclick = () => this.choose(this.controls.turned);
+    for (const id of ['followed', 'seen-by']) $(id).onchange = () => this.choose($(id).value);
     // a finger on slots drags them; elsewhere it scrolls and zooms the page
     canvas.addEventListener('touchstart', event => this.grip?.hasSlots && event.preventDefault(), {passive: false});
+  }
+
+  /** @param lines of a PictureChoice */
+  choose(lines) {
+    simulator.choose(lines);
+    draw(true);
+  }
+
+  /** Shows what a message at this point carries. */
+  click(x, y) {
+    const card = $('card');
+    write(card, simulator.click(x, y, language));
+    const fit = (at, room) => Math.max(0, Math.min(at * this.zoom, room)) + 'px';
+    card.style.left = fit(x, $('picture').clientWidth - card.offsetWidth);
+    card.style.top = fit(y + MIN_DRAG, $('picture').clientHeight - card.offsetHeight);
   }
 
   /** Where the pointer is in the scene. */
@@ -89,11 +110,13 @@ class Picture {
 
   /** @param isExact whether a millisecond matters. Returns whether the scene is a new one */
   draw(hasButtons, isExact) {
+    this.isTurning = !!simulator.turn(performance.now() * 1000, isCalm.matches);
     const still = simulator.still(this.width, this.height, language, hasButtons, isExact);
     if (still) {
       const scene = JSON.parse(still);
       this.paint('still', scene.svg);
       this.placeSwitches(scene.switches);
+      this.showControls(scene.controls);
     }
     this.paint('motion', simulator.motion(isCalm.matches));
     return !!still;
@@ -101,6 +124,27 @@ class Picture {
 
   paint(id, svg) {
     if (this.shown[id] !== svg) $(id).innerHTML = this.shown[id] = svg;
+  }
+
+  showControls(controls) {
+    this.controls = controls;
+    $('view').hidden = !controls.isOffered;
+    $('gossip').ariaPressed = !!controls.isRing;
+    this.fill($('followed'), controls.follow, words('Topology follow'));
+    this.fill($('seen-by'), controls.seenBy, words('Topology seenBy'));
+  }
+
+  /** A list shows its own name until something else than its first option is chosen. */
+  fill(list, options, name) {
+    const wanted = JSON.stringify(options);
+    if (this.shown[list.id] === wanted) return;
+    this.shown[list.id] = wanted;
+    const chosen = options.findIndex(one => one.isChosen);
+    list.replaceChildren(...options.map((one, index) => new Option(index === 0 && chosen === 0 ? name : one.text, one.choice)));
+    // a lesson can follow news that has not happened yet
+    if (chosen < 0) list.add(Object.assign(new Option(name), {disabled: true}));
+    list.selectedIndex = chosen < 0 ? options.length : chosen;
+    list.className = chosen === 0 ? '' : 'chosen';
   }
 
   /** A button stays while its host does, so that it keeps the focus. */

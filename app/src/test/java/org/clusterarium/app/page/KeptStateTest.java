@@ -41,12 +41,15 @@ class KeptStateTest {
     private static final String READER = """
             const check = (holds, what) => { if (!holds) throw new Error(`page ${course.at}: ${what}`); };
             const state = () => {
+              // buttons come and go with the page, and the picture takes the rest of the room
+              draw(true);
+              picture.measure();
               draw(true);
               return JSON.stringify([link(), $('lesson').innerText, $('now').innerText, $('writes').innerText, $('story').textContent, $('still').innerHTML]);
             };
             const leave = async (way, go) => {
               play(false);
-              await until(() => location.href === link());
+              await until(() => location.href === link() && !picture.isTurning);
               Object.assign(sessionStorage, {way, state: state(), log: (sessionStorage.log ?? '') + `${way} ${course.at};`});
               // a page that the browser has kept in memory would prove nothing
               addEventListener('pageshow', () => location.reload());
@@ -69,7 +72,10 @@ class KeptStateTest {
             };
 
             const way = sessionStorage.way;
-            check(!way || state() === sessionStorage.state, `${way} made\\n${state()}\\nof\\n${sessionStorage.state}`);
+            const [now, before] = [state(), sessionStorage.state];
+            const differs = way ? now.split('').findIndex((letter, index) => letter !== before[index]) : -1;
+            const near = text => text.slice(Math.max(0, differs - 100), differs + 200);
+            check(differs < 0, way && `${way} made ${near(now)} of ${near(before)}`);
             check($('play').checkVisibility() && $('time').checkVisibility(), 'the timeline is hidden');
             if (way === 'reload') await leave('back', () => $('gallery').click());
             if (way === 'back') await leave('share', share);

@@ -215,7 +215,19 @@ public final class BrowserPage {
     /** Sets how the picture shows the lab, in the lines of a {@link PictureChoice}. */
     @JSExport
     public static void choose(String lines) {
-        picture().choose(PictureChoice.read(lines, 1));
+        picture().gossip().choose(PictureChoice.read(lines, 1));
+    }
+
+    /** Exports {@link PageGossip#turnAt} to the page's script. */
+    @JSExport
+    public static boolean turn(double wallMicros, boolean reducesMotion) {
+        return picture().gossip().turnAt((long) wallMicros, reducesMotion);
+    }
+
+    /** Exports {@link PagePicture#click} to the page's script. */
+    @JSExport
+    public static String click(double x, double y, String language) {
+        return picture().click(x, y, locale(language));
     }
 
     /**
@@ -226,7 +238,7 @@ public final class BrowserPage {
     public static String address() {
         return new JsonText()
                 .begin('{')
-                .put("picture", picture().choice().text())
+                .put("picture", picture().gossip().choice().text())
                 .put("at", (long) now())
                 .put("shown", player().place())
                 .put("moves", PageMove.write(lab().moves()))

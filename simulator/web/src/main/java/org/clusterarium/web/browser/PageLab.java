@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.model.news.NewsHistory;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.model.trace.TraceEvent;
@@ -31,6 +32,7 @@ final class PageLab {
     private PageRun run;
     private VirtualLab lab;
     private ShardHistory shards;
+    private NewsHistory news;
 
     PageLab(String text) {
         scenario = ScenarioText.read(text);
@@ -42,6 +44,7 @@ final class PageLab {
         run = new PageRun(scenario, this::experimentOf);
         lab = run.lab();
         shards = new ShardHistory(lab.timeline());
+        news = new NewsHistory(lab.timeline());
     }
 
     /** Sets the experiment of a lesson's page, to which moves can then refer. */
@@ -77,6 +80,10 @@ final class PageLab {
 
     RecordedTimeline timeline() {
         return lab.timeline();
+    }
+
+    NewsHistory news() {
+        return news;
     }
 
     /** When the page was opened. */

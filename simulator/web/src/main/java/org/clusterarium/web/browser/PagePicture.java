@@ -1,19 +1,22 @@
 package org.clusterarium.web.browser;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.deployment.Fault;
-import org.clusterarium.model.lesson.PictureChoice;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.views.scene.Focus;
+import org.clusterarium.views.scene.Hearsay;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.MessageSource;
+import org.clusterarium.views.scene.Moment;
 import org.clusterarium.views.scene.Motion;
 import org.clusterarium.views.scene.SceneSvg;
 import org.clusterarium.views.scene.Switch;
 import org.clusterarium.views.scene.Viewport;
 import org.clusterarium.views.topology.ClientLine;
+import org.clusterarium.views.topology.MessageCard;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
 
@@ -26,7 +29,8 @@ final class PagePicture {
     private final PagePlayer player;
     private final MessageSource messages = new MessageSource();
     private final PageDrag drag;
-    private PictureChoice choice = PictureChoice.DEFAULT;
+    private final PageGossip gossip = new PageGossip();
+    private Optional<Motion> shownMotion = Optional.empty();
     private List<Object> cacheKey = List.of();
     private Optional<LiveScene> scene = Optional.empty();
 
@@ -40,12 +44,17 @@ final class PagePicture {
         return drag;
     }
 
-    PictureChoice choice() {
-        return choice;
+    PageGossip gossip() {
+        return gossip;
     }
 
-    void choose(PictureChoice wanted) {
-        choice = wanted;
+    /** Takes a click at a point of the latest scene; returns the card of a message there, or else nothing. */
+    String click(double x, double y, Locale language) {
+        MessageCard cards = new MessageCard(Messages.of(ClientLine.class, "Topology", language));
+        return shownMotion
+                .flatMap(motion ->
+                        gossip.click(scene(), motion, x, y, message -> cards.describe(message, lab.timeline())))
+                .orElse("");
     }
 
     /** The scene of the last call of {@link #still}. */
@@ -62,20 +71,21 @@ final class PagePicture {
         long now = player.momentMicros();
         boolean changesAlways = isExact || scene.filter(LiveScene::isSwinging).isPresent();
         long tick = changesAlways ? now : now / TICK_MICROS * TICK_MICROS;
+        // only the box of a host has buttons, and a page has no other way to cause a fault
+        Focus focus = gossip.applyTo(Focus.NONE.groupedByHost().withSlots(drag.selected()));
         List<Object> key = List.of(
                 viewport,
-                choice,
-                drag.selected(),
+                focus,
                 lab.timeline(),
+                lab.timeline().beliefs(tick, now + 1).size(),
                 tick,
                 lab.timeline().events(tick, now + 1).size());
         if (key.equals(cacheKey)) {
             return "";
         }
         cacheKey = key;
-        // only the box of a host has buttons, and a page has no other way to cause a fault
-        LiveScene made =
-                new LiveScene(lab.moment(now), Focus.NONE.groupedByHost().withSlots(drag.selected()), viewport);
+        Moment moment = lab.moment(now);
+        LiveScene made = new LiveScene(moment, Hearsay.of(lab.news(), moment, gossip.choice()), focus, viewport);
         scene = Optional.of(made);
         JsonText json = new JsonText().begin('{').put("svg", SceneSvg.of(made));
         json.name("switches").begin('[');
@@ -83,7 +93,8 @@ final class PagePicture {
         made.switches().stream()
                 .filter(one -> one.kind() != Switch.Kind.CUT)
                 .forEach(one -> writeButton(json, one, texts));
-        return json.end(']').end('}').toString();
+        gossip.writeControls(json.end(']'), made, texts);
+        return json.end('}').toString();
     }
 
     private void writeButton(JsonText json, Switch one, Messages texts) {
@@ -144,6 +155,7 @@ final class PagePicture {
         if (!reducesMotion) {
             motion.addMigratingKeys();
         }
+        motion.addReplication(!reducesMotion);
         motion.addFollowedKey();
         messages.addTo(
                 motion,
@@ -151,6 +163,7 @@ final class PagePicture {
                 player.messageMicros(),
                 new MessageSource.DisplayOptions(Optional.empty(), Set.of(), reducesMotion));
         drag.addTo(motion);
+        shownMotion = Optional.of(motion);
         return SceneSvg.of(motion);
     }
 }

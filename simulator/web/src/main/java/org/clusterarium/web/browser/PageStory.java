@@ -9,7 +9,6 @@ import java.util.OptionalLong;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.lesson.ExperimentRun;
-import org.clusterarium.model.trace.KeyJourney;
 import org.clusterarium.views.chaos.MomentSentence;
 import org.clusterarium.views.chaos.Narrator;
 import org.clusterarium.views.chaos.StorySentence;
@@ -23,8 +22,8 @@ final class PageStory {
     /** The kind of the lines that the window's story lacks. */
     private static final String CLIENT = "CLIENT";
 
-    /** The picture shows an event within this time. The reply to a redirected command takes longest. */
-    private static final long RECENT_MICROS = 8 * KeyJourney.LEG_MICROS;
+    /** Polls show the end of an outage within this time. Its length is told after the lines that say why it ended. */
+    private static final long POLLED_MICROS = 500_000;
 
     private final PageLab lab;
     private final Locale language;
@@ -48,20 +47,13 @@ final class PageStory {
         narrator = new Narrator(language);
     }
 
-    /** All lines, in their order. They are cached and rebuilt only after new events. */
+    /** All lines, in their order. They are cached and rebuilt only after a new event or snapshot. */
     List<Line> lines() {
         DeploymentSnapshot last = lab.timeline().snapshotAt(Long.MAX_VALUE);
-        boolean hasRecentEvents = !lab.timeline()
-                .events(last.timeMicros() - RECENT_MICROS, Long.MAX_VALUE)
-                .isEmpty();
+
         List<SlotTransfer> failed =
                 lab.run().transfers().stream().filter(SlotTransfer::hasFailed).toList();
-        List<Object> key = List.of(
-                lab.timeline(),
-                lab.timeline().eventCount(),
-                hasRecentEvents ? last.timeMicros() : 0,
-                last.probe().outages(),
-                failed);
+        List<Object> key = List.of(lab.timeline(), lab.timeline().eventCount(), last.timeMicros(), failed);
         if (!key.equals(cacheKey)) {
             cacheKey = key;
             List<Line> all = new ArrayList<>();
@@ -131,8 +123,9 @@ final class PageStory {
                         false));
         return said.stream()
                 .findFirst()
+                .filter(any -> end + POLLED_MICROS <= lab.deployment().latest().timeMicros())
                 .map(length -> ofClient(
-                        end,
+                        end + POLLED_MICROS,
                         new MomentSentence(length, said.size() > 1 ? said.getLast() : ""),
                         StorySentence.Mood.NEUTRAL));
     }

@@ -147,7 +147,7 @@ class PageAddressTest {
         press("power-host01");
         watch(3, 4);
         assertThat(BrowserPage.sentences("en", false, false))
-                .containsSubsequence("\"story\"", "A2 promoted")
+                .containsSubsequence("\"story\"", "A2 promoted", "Writes to some slots stopped for")
                 .containsOnlyOnce("Writes to some slots stopped for");
     }
 
