@@ -30,7 +30,6 @@ import org.clusterarium.app.engine.monitor.lab.SimulatedSession;
 import org.clusterarium.app.engine.operation.run.OperationService;
 import org.clusterarium.app.window.FramePng;
 import org.clusterarium.app.window.Gif;
-import org.clusterarium.model.check.Completeness;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.screenshots.scene.PicturedLab;
@@ -40,7 +39,7 @@ import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.topology.TopologyView;
 
 /**
- * Records the animated GIF of the README. A robot mouse drags slots, kills a host and repairs the lab in the real window. The simulation advances by a fixed step
+ * Records the animated GIF of the README. In the real window, a robot mouse adds a node and follows that news, drags slots, and kills a host. The simulation advances by a fixed step
  * per frame.
  */
 final class Film {
@@ -85,8 +84,20 @@ final class Film {
 
     private void play() {
         recordUntil(() -> labelStartsWith("#health-state", "Healthy"));
+        click("#picture-gossip");
+        hold(5);
         frames.clear();
-        hold(12);
+        hold(8);
+        click("#picture-add-node-host03");
+        recordUntil(() -> painter.ask(view -> ((TopologyView) view.lookup("#picture"))
+                .scene()
+                .news()
+                .followed()
+                .filter(news -> news.unaware().isEmpty())
+                .isPresent()));
+        hold(24);
+        click("#picture-gossip");
+        hold(8);
         moveTo(inPicture(picture -> picture.placeOf(4_700)));
         act(() -> mouse.mousePress(MouseButton.PRIMARY));
         moveTo(inPicture(picture -> picture.placeOf(5_460)));
@@ -99,16 +110,7 @@ final class Film {
         click("#operation-close");
         click("#picture-kill-host02");
         recordUntil(() -> lab.happened(TraceEvent.Promoted.class));
-        hold(18);
-        click("#heal-all");
-        recordUntil(() -> Completeness.isWhole(lab.latest()));
-        hold(6);
-        click("#fail-back");
-        recordUntil(() -> labelStartsWith("#health-state", "Healthy")
-                && labelStartsWith("#operation-phase", "DONE")
-                && Completeness.isWhole(lab.latest()));
-        click("#operation-close");
-        hold(12);
+        hold(24);
     }
 
     private boolean labelStartsWith(String selector, String word) {
