@@ -41,7 +41,7 @@ public final class Motion {
     /** A timer ring is this much wider around a square, so that it clears the corners. */
     private static final double AROUND_SQUARE = 1.12;
 
-    private static final int TIMER_STEPS = 120;
+    private static final int TIMER_STEPS = 60;
     private static final int KEYS_ON_RIBBON = 6;
     private static final int MAX_FLOWING_MOVES = 8;
     private static final long KEY_FLIGHT_MICROS = 1_800_000;

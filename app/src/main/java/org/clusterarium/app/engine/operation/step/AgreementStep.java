@@ -18,6 +18,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Agreement;
+import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
@@ -56,6 +57,9 @@ final class AgreementStep implements Step {
      * Then a PING from another node renews the ban (seen on Valkey 9.1 and redis 7.0). PINGs come at least every half node timeout, 7.5 s by default.
      */
     private static final Duration STABLE_FOR = Duration.ofSeconds(10);
+
+    /** At the pace of a class, a new node is not introduced for this long, so that the class sees gossip spread the news. */
+    private static final Duration GOSSIP_TIME = Duration.ofSeconds(10);
 
     /** Maximum MEET commands per round; in large clusters gossip does the rest. */
     private static final int MAX_INTRODUCTIONS = 64;
@@ -114,6 +118,15 @@ final class AgreementStep implements Step {
 
     @Override
     public void run(StepIo io) {
+        if (context.plan().kind() == PlanKind.ADD_NODE
+                && context.throttle().pace().equals(OperationPace.CLASSROOM)) {
+            io.waitUntil(GOSSIP_TIME, () -> {
+                boolean isKnown = poll(io).agreement().strangers().isEmpty();
+                // a node that has not heard of it yet has not refused it
+                io.progress().awaited = Optional.empty();
+                return isKnown;
+            });
+        }
         Deadline deadline = io.deadline(TIMEOUT);
         Deadline stable = io.deadline(mayBeBanned ? STABLE_FOR : Duration.ZERO);
         Duration pause = FIRST_PAUSE;
