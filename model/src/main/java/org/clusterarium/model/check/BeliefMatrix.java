@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Each node's view of every other node: a row per observer, a column per subject, in the order of the topology. Immutable.
  * Two beliefs about a subject are equal if liveness, role, master, epoch and slots are equal.
- * A belief deviates if it differs from the most common one; in a tie the less severe one counts as the most common.
+ * A belief deviates if more observers share another one. So in a tie, the subject is disputed, but neither side deviates.
  */
 public final class BeliefMatrix {
     public static final BeliefMatrix EMPTY = new BeliefMatrix(List.of(), Map.of());
@@ -151,9 +151,9 @@ public final class BeliefMatrix {
             commonest = more > 0 || isMilder ? i : commonest;
         }
         common.add(descriptions.isEmpty() ? null : descriptions.get(commonest));
+        disputed.set(subject, descriptions.size() > 1);
         for (int i = 0; i < descriptions.size(); i++) {
-            if (i != commonest) {
-                disputed.set(subject);
+            if (observersOf.get(i).cardinality() < observersOf.get(commonest).cardinality()) {
                 observersOf.get(i).stream().forEach(observer -> deviating.set(index(observer, subject)));
             }
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.clusterarium.model.check.BeliefMatrix.Belief;
 import org.clusterarium.model.check.ConvergenceHistory.Convergence;
 import org.clusterarium.model.deployment.ClusterHealth;
@@ -101,5 +102,13 @@ class BeliefMatrixTest {
         assertThat(history.at(550)).hasValue(new Convergence(false, 500, OptionalLong.of(200)));
         assertThat(history.at(700)).hasValue(new Convergence(true, 650, OptionalLong.of(150)));
         assertThat(history.at(350)).hasValue(new Convergence(false, 200, OptionalLong.empty()));
+    }
+
+    @Test
+    void inATieNeitherSideDeviates() {
+        BeliefMatrix matrix = BeliefMatrix.of(snapshot(1, views(HEALTHY, Map.of(0, FAILED, 2, FAILED, 3, FAILED))));
+
+        assertThat(matrix.disputed()).containsExactly(column(matrix, 1));
+        assertThat(IntStream.range(0, matrix.size())).noneMatch(row -> matrix.isDeviating(row, column(matrix, 1)));
     }
 }
