@@ -17,13 +17,14 @@ import org.clusterarium.testservers.Await;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.lesson.LessonViewModel;
+import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Lessons are taught at 1280 × 720 with Page Down alone, pressed too often. {@code -Dremote.lessons=a,b} names some. Every step leaves a picture. */
+/** Lessons are taught at 1280 × 720 with Page Down alone, pressed too often. {@code -Dremote.lessons=a,b} names some, and {@code -Dremote.languages=en} one language. Every step leaves a picture. */
 @Tag("nightly")
 class PresenterRemoteTest {
     @TempDir
@@ -34,7 +35,9 @@ class PresenterRemoteTest {
     static Stream<Arguments> lessons() {
         return Stream.of(System.getProperty("remote.lessons", String.join(",", LessonCatalog.IDS))
                         .split(","))
-                .flatMap(id -> Stream.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)
+                .flatMap(id -> Stream.of(System.getProperty("remote.languages", "en,zh-CN")
+                                .split(","))
+                        .map(Locale::forLanguageTag)
                         .map(language -> Arguments.of(id, language)));
     }
 
@@ -48,6 +51,7 @@ class PresenterRemoteTest {
             window.onFx(() -> {
                 labs.install();
                 window.window().appearance().language().set(language);
+                window.window().appearance().theme().set(language.equals(Locale.ENGLISH) ? Theme.DARK : Theme.LIGHT);
                 lesson.open(given);
             });
             Await.until("the lab is there", 60, () -> window.get(lesson::isReady));

@@ -16,7 +16,7 @@ import org.clusterarium.views.theme.Theme;
 public final class Appearance {
     private static final int ZOOM_STEP_PERCENT = 10;
 
-    /** The smallest words are 0.85 em high, and must have 18 pixels to be read from the last row. */
+    /** Gives the text of a lesson, which is 0.85 em high, the 18 pixels that the last row needs. */
     static final int PRESENTED_ZOOM_PERCENT = 165;
 
     private final ObjectProperty<Theme> theme = new SimpleObjectProperty<>();

@@ -8,11 +8,10 @@ import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 import org.clusterarium.views.chaos.MomentSentence;
 import org.clusterarium.views.chaos.MomentView;
-import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.timeline.TimelineBar;
 import org.clusterarium.views.timeline.TimelineViewModel;
 
-/** The footer of presentation mode, below the picture and the lesson: the current sentence in large type, and the timeline bar. */
+/** The footer of presentation mode, below the picture: the current sentence in large type, and the timeline bar. */
 final class PresentationFoot extends VBox {
     private final MomentView sentence;
     private final TimelineBar timeline;
@@ -29,11 +28,6 @@ final class PresentationFoot extends VBox {
         // the start page needs their room
         sentence.managedProperty().bind(isWatching);
         timeline.managedProperty().bind(isWatching);
-    }
-
-    /** Takes the sentence out, so that it stands below the picture only. A lesson beside both then has more room. */
-    VBox takeSentence() {
-        return Parts.column("presented", sentence);
     }
 
     void hideControls() {

@@ -131,8 +131,7 @@ final class WindowContent extends StackPane {
                         presentedMoment,
                         messages.locale()))
                 : Optional.empty();
-        middle.setBottom(foot.map(PresentationFoot::takeSentence).orElse(null));
-        page.setBottom(foot.orElse(null));
+        middle.setBottom(foot.orElse(null));
         page.pseudoClassStateChanged(PRESENTED, isPresenting);
         lesson.ifPresent(view -> view.setPresented(isPresenting));
         // take the focus, or it would move from the hidden bar to the next control and show a focus ring there
