@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Sorts the changes of beliefs into pieces of news. */
 final class NewsPieces {
     /** Slots that one master gets with shorter pauses are one move, and its first slot stands for all. Polls can be three seconds apart. */
-    private static final long MOVE_PAUSE_MICROS = 3_500_000;
+    static final long MOVE_PAUSE_MICROS = 3_500_000;
 
     /** A piece of news, with all that the nodes have reported on learning it. */
     static final class Piece {

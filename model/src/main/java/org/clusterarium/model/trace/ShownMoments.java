@@ -202,4 +202,16 @@ public final class ShownMoments {
                 && timeline.events(fromMicros, toMicros + 1).stream()
                         .anyMatch(TraceEvent.FaultInjected.class::isInstance);
     }
+
+    /**
+     * How much later the picture shows an event of a Sentinel. In one microsecond, a Sentinel can find a master objectively down, ask to lead, and vote for
+     * itself. Each of these needs a moment of its own, at which playback can rest.
+     */
+    public static long lagMicros(String sentinelEvent) {
+        return switch (sentinelEvent) {
+            case "+try-failover" -> 1;
+            case "+vote-for-leader" -> 2;
+            default -> 0;
+        };
+    }
 }

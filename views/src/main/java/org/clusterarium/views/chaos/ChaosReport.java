@@ -3,7 +3,7 @@ package org.clusterarium.views.chaos;
 import java.util.List;
 
 /**
- * What the latest fault did, up to the moment shown.
+ * What the latest fault or change did, up to the moment shown.
  *
  * @param startMicros when the story begins, on the clock of the deployment
  * @param story empty before any fault

@@ -14,6 +14,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.news.ChangeStory;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.trace.FailoverStory;
@@ -21,7 +22,7 @@ import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 
-/** The chaos panel: what can be broken and healed now, and what the latest fault led to. */
+/** The chaos panel: what can be broken and healed now, and what the latest fault or change led to. */
 public final class ChaosViewModel {
     /** Granularity of the stopwatches. */
     private static final long TICK_MICROS = 100_000;
@@ -38,7 +39,7 @@ public final class ChaosViewModel {
     private final MomentViewModel moment;
     private final LabControl lab;
     private final StoryFormatter formatter;
-    private final MomentWriter moments;
+    private final Narrator narrator;
     private final ReadOnlyObjectWrapper<List<HostControl>> hosts = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<LabControl.Obstacle>> obstacle =
             new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -55,7 +56,7 @@ public final class ChaosViewModel {
         this.moment = moment;
         this.lab = lab;
         formatter = new StoryFormatter(language);
-        moments = new MomentWriter(language);
+        narrator = new Narrator(language);
         updates = Subscription.combine(
                 moment.snapshot().subscribe(this::updateHosts),
                 moment.live().subscribe(value -> updateObstacle()),
@@ -181,27 +182,10 @@ public final class ChaosViewModel {
         long now = moment.timeMicros().get();
         Optional<FailoverStory> story =
                 moment.timeline().flatMap(timeline -> FailoverStory.wholeOrMigrations(timeline, now));
-        ProbeReport probe = snapshot.probe();
-        boolean hasSlots = snapshot.topology().has(Capability.SLOTS);
-        Optional<ProbeReport.Interruption> total = probe.combinedOutage().filter(any -> hasSlots);
-        List<ProbeReport.Interruption> shown = probe.joinedInterruptions().stream()
-                .filter(outage -> outage.toMicros().isEmpty() || outage.micros(now) >= MIN_OUTAGE_MICROS)
-                .filter(outage ->
-                        story.isEmpty() || stillMatters(outage, story.get().startMicros()))
-                .sorted(Comparator.comparingLong((ProbeReport.Interruption outage) -> outage.micros(now))
-                        .reversed())
-                .toList();
-        // the longest running outage stays in sight when the others scroll away, so it also tells of a total outage
-        Optional<ProbeReport.Interruption> longest =
-                shown.stream().filter(outage -> outage.toMicros().isEmpty()).findFirst();
-        List<ChaosReport.Stopwatch> outages = shown.stream()
-                .map(outage -> new ChaosReport.Stopwatch(
-                        total.filter(all -> longest.equals(Optional.of(outage))
-                                        && !all.slots().equals(outage.slots()))
-                                .map(all -> formatter.outage(outage, all, now))
-                                .orElseGet(() -> formatter.outage(outage, now, hasSlots)),
-                        outage.toMicros().isEmpty()))
-                .toList();
+        Optional<ChangeStory> change = change(story, now);
+        if (change.isPresent()) {
+            return report(change.get(), snapshot, now);
+        }
         List<StorySentence> sentences = sentences(story);
         boolean isUntouched = sentences.isEmpty() && isHealthyLab(snapshot);
         return new ChaosReport(
@@ -209,16 +193,62 @@ public final class ChaosViewModel {
                 sentences,
                 story.map(known -> later(known, now)).orElse(List.of()),
                 sentences.isEmpty() ? "" : next(now),
-                outages,
-                isUntouched && probe.refused() > 0 ? formatter.noNodeFailed() : "",
+                outages(story.map(FailoverStory::startMicros).orElse(Long.MIN_VALUE), snapshot, now),
+                isUntouched && snapshot.probe().refused() > 0 ? formatter.noNodeFailed() : "",
                 story.filter(FailoverStory::hasPromotion).isPresent());
+    }
+
+    private Optional<ChangeStory> change(Optional<FailoverStory> incident, long now) {
+        return moment.timeline()
+                .flatMap(past ->
+                        ChangeStory.latest(narrator.changes().history(past).until(now), incident));
+    }
+
+    private ChaosReport report(ChangeStory change, DeploymentSnapshot snapshot, long now) {
+        List<StorySentence> later = change(Optional.empty(), Long.MAX_VALUE)
+                .filter(whole -> !moment.live().get() && whole.startMicros() == change.startMicros())
+                .stream()
+                .flatMap(whole -> narrator.changes().sentences(whole, snapshot).stream()
+                        .skip(change.steps().size()))
+                .toList();
+        return new ChaosReport(
+                change.startMicros(),
+                narrator.changes().sentences(change, snapshot),
+                later,
+                "",
+                outages(change.startMicros(), snapshot, now),
+                "",
+                false);
+    }
+
+    private List<ChaosReport.Stopwatch> outages(long sinceMicros, DeploymentSnapshot snapshot, long now) {
+        ProbeReport probe = snapshot.probe();
+        boolean hasSlots = snapshot.topology().has(Capability.SLOTS);
+        Optional<ProbeReport.Interruption> total = probe.combinedOutage().filter(any -> hasSlots);
+        List<ProbeReport.Interruption> shown = probe.joinedInterruptions().stream()
+                .filter(outage -> outage.toMicros().isEmpty() || outage.micros(now) >= MIN_OUTAGE_MICROS)
+                .filter(outage -> stillMatters(outage, sinceMicros))
+                .sorted(Comparator.comparingLong((ProbeReport.Interruption outage) -> outage.micros(now))
+                        .reversed())
+                .toList();
+        // the longest running outage stays in sight when the others scroll away, so it also tells of a total outage
+        Optional<ProbeReport.Interruption> longest =
+                shown.stream().filter(outage -> outage.toMicros().isEmpty()).findFirst();
+        return shown.stream()
+                .map(outage -> new ChaosReport.Stopwatch(
+                        total.filter(all -> longest.equals(Optional.of(outage))
+                                        && !all.slots().equals(outage.slots()))
+                                .map(all -> formatter.outage(outage, all, now))
+                                .orElseGet(() -> formatter.outage(outage, now, hasSlots)),
+                        outage.toMicros().isEmpty()))
+                .toList();
     }
 
     /** What the story waits for. Empty for the past, which shows the rest of its story, and for large clusters, where only the headline computes it. */
     private String next(long now) {
         return moment.timeline()
                 .filter(any -> moment.live().get() && !moment.hasManyNodes())
-                .map(timeline -> moments.write(timeline, now).next())
+                .map(timeline -> narrator.state(timeline, now).next())
                 .orElse("");
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.clusterarium.model.trace.Timeline;
 
-/** The times of the steps at which <i>Explain steps</i> pauses. They are recomputed only after a new event or snapshot. Not thread-safe. */
+/** The times of the steps at which <i>Explain steps</i> pauses. They are recomputed only after a new event, belief or snapshot. Not thread-safe. */
 public final class ExplainedSteps {
     /** Each language explains the same steps. */
     private final Narrator narrator = new Narrator(Locale.ENGLISH);
@@ -18,6 +18,7 @@ public final class ExplainedSteps {
                 timeline,
                 micros,
                 timeline.events(micros, Long.MAX_VALUE).size(),
+                timeline.beliefs(micros, Long.MAX_VALUE).size(),
                 timeline.snapshotAt(Long.MAX_VALUE).timeMicros());
         if (!state.equals(cacheKey)) {
             cacheKey = state;

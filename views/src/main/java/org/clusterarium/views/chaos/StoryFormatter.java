@@ -111,7 +111,7 @@ public final class StoryFormatter {
                     group.size() == 1 ? withLastAnswer(text, first, snapshots) : text,
                     mood(first),
                     first.kind(),
-                    reasons.of(first)));
+                    reasons.of(first), first.news().map(ParsedSentinelEvent::event).orElse("")));
         }
         return sentences;
     }

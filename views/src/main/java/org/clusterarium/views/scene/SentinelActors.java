@@ -1,5 +1,6 @@
 package org.clusterarium.views.scene;
 
+import org.clusterarium.model.trace.ShownMoments;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ final class SentinelActors {
         this.moment = moment;
         this.words = words;
         for (TraceEvent event : moment.events()) {
-            if (event instanceof TraceEvent.SentinelPublished sentinelEvent) {
+            if (event instanceof TraceEvent.SentinelPublished sentinelEvent && event.timeMicros() + ShownMoments.lagMicros(sentinelEvent.event()) <= moment.nowMicros()) {
                 read(sentinelEvent);
             }
         }

@@ -53,7 +53,12 @@ final class PageStory {
 
         List<SlotTransfer> failed =
                 lab.run().transfers().stream().filter(SlotTransfer::hasFailed).toList();
-        List<Object> key = List.of(lab.timeline(), lab.timeline().eventCount(), last.timeMicros(), failed);
+        List<Object> key = List.of(
+                lab.timeline(),
+                lab.timeline().eventCount(),
+                narrator.changeCount(lab.timeline()),
+                last.timeMicros(),
+                failed);
         if (!key.equals(cacheKey)) {
             cacheKey = key;
             List<Line> all = new ArrayList<>();
