@@ -1,12 +1,12 @@
 package org.clusterarium.model.news;
 
-import org.clusterarium.model.trace.StoryStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
+import org.clusterarium.model.trace.StoryStep;
 
 /**
  * Joins, removals and moves of slots that have followed each other closely.
@@ -47,9 +47,11 @@ public record ChangeStory(List<ChangeStep> steps) {
 
     /** The latest story of these steps that has begun after the last fault of an incident. Empty if the incident has later steps. */
     public static Optional<ChangeStory> latest(List<ChangeStep> steps, Optional<FailoverStory> incident) {
-        long incidentMicros = incident.stream().flatMap(one -> one.steps().stream())
-.filter(step -> step.kind() == StoryKind.FAULT || step.kind() == StoryKind.SILENT)
-.mapToLong(StoryStep::timeMicros).reduce(incident.map(FailoverStory::startMicros).orElse(Long.MIN_VALUE), Math::max);
+        long incidentMicros = incident.stream()
+                .flatMap(one -> one.steps().stream())
+                .filter(step -> step.kind() == StoryKind.FAULT || step.kind() == StoryKind.SILENT)
+                .mapToLong(StoryStep::timeMicros)
+                .reduce(incident.map(FailoverStory::startMicros).orElse(Long.MIN_VALUE), Math::max);
         List<ChangeStory> stories = of(steps.stream()
                 .dropWhile(step ->
                         step.timeMicros() <= incidentMicros || !step.kind().begins())

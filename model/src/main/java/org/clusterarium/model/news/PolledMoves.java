@@ -24,9 +24,9 @@ final class PolledMoves {
         final List<Kind> told = new ArrayList<>();
         SlotSet moved = SlotSet.EMPTY;
         long activeMicros;
-boolean hasSourceLostKeys;
-boolean hasTargetGotKeys;
-}
+        boolean hasSourceLostKeys;
+        boolean hasTargetGotKeys;
+    }
 
     private final Map<Ends, Move> open = new LinkedHashMap<>();
     private final Consumer<ChangeStep> steps;
@@ -49,12 +49,12 @@ boolean hasTargetGotKeys;
         for (Ends ends : List.copyOf(open.keySet())) {
             Move move = Objects.requireNonNull(open.get(ends));
             // the two ends are not asked at the same moment
-move.hasSourceLostKeys |= keysGained(ends.source(), before, now) < 0;
-move.hasTargetGotKeys |= keysGained(ends.target(), before, now) > 0;
-if (!now.answers(ends.source()) || !now.answers(ends.target())) {
-// a silent node may still have its marks
-move.activeMicros = now.timeMicros();
-} else if (now.timeMicros() - move.activeMicros > NewsPieces.MOVE_PAUSE_MICROS) {
+            move.hasSourceLostKeys |= keysGained(ends.source(), before, now) < 0;
+            move.hasTargetGotKeys |= keysGained(ends.target(), before, now) > 0;
+            if (!now.answers(ends.source()) || !now.answers(ends.target())) {
+                // a silent node may still have its marks
+                move.activeMicros = now.timeMicros();
+            } else if (now.timeMicros() - move.activeMicros > NewsPieces.MOVE_PAUSE_MICROS) {
                 tell(Kind.MOVED, ends, move.moved, now);
                 open.remove(ends);
             } else if (move.hasSourceLostKeys && move.hasTargetGotKeys) {

@@ -184,7 +184,7 @@ public final class Narrator {
         // a Sentinel tells of a promotion or a return before a poll shows it
         boolean isRecovery = sentence.kind() == StoryKind.SENTINEL_EVENT && sentence.mood() == StorySentence.Mood.GOOD;
         if (!SEEN_BY_POLLING.contains(sentence.kind()) && !isRecovery) {
-return micros + ShownMoments.lagMicros(sentence.event());
+            return micros + ShownMoments.lagMicros(sentence.event());
         }
         boolean isNewRole = sentence.kind() == StoryKind.PROMOTED || sentence.kind() == StoryKind.RETURNED_AS_REPLICA;
         OptionalLong poll = isNewRole

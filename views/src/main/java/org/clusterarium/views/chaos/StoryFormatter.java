@@ -111,7 +111,8 @@ public final class StoryFormatter {
                     group.size() == 1 ? withLastAnswer(text, first, snapshots) : text,
                     mood(first),
                     first.kind(),
-                    reasons.of(first), first.news().map(ParsedSentinelEvent::event).orElse("")));
+                    reasons.of(first),
+                    first.news().map(ParsedSentinelEvent::event).orElse("")));
         }
         return sentences;
     }

@@ -13,12 +13,13 @@ import org.clusterarium.model.trace.StoryKind;
  * @param why the reason for the step, for a newcomer; empty if it needs none, or an earlier sentence has given it
  * @param event what a Sentinel has published, such as {@code +sdown}; otherwise empty
  */
-public record StorySentence(long sinceFaultMicros, String time, String text, Mood mood, Enum<?> kind, String why, String event) {
+public record StorySentence(
+        long sinceFaultMicros, String time, String text, Mood mood, Enum<?> kind, String why, String event) {
 
-/** A sentence that is not about an event of a Sentinel. */
-public StorySentence(long sinceFaultMicros, String time, String text, Mood mood, Enum<?> kind, String why) {
-this(sinceFaultMicros, time, text, mood, kind, why, "");
-}
+    /** A sentence that is not about an event of a Sentinel. */
+    public StorySentence(long sinceFaultMicros, String time, String text, Mood mood, Enum<?> kind, String why) {
+        this(sinceFaultMicros, time, text, mood, kind, why, "");
+    }
 
     /** What a step means for the cluster. */
     public enum Mood {

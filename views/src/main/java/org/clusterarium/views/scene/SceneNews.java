@@ -17,6 +17,8 @@ import org.clusterarium.views.theme.Token;
 
 /** The part of a scene that is about beliefs: the followed news, the name of the node whose view is shown, and the choices that the user has about both. */
 public final class SceneNews {
+
+    private static final double MIN_LABELLED_RING_WIDTH = 480;
     private static final int MAX_OFFERED = 12;
 
     /** A piece of news that the picture can follow. */
@@ -69,7 +71,8 @@ public final class SceneNews {
                             news.counter(spread)),
                     room);
         }
-        if (opened > 0) {
+        // in a small ring the label would hide other arrows, and the panel says the same
+        if (opened > 0 && (panel.isEmpty() || room.width() >= MIN_LABELLED_RING_WIDTH)) {
             drawn.label(opened, news.label(opened, spread.news(), arrows.get(opened - 1)), room);
         }
     }

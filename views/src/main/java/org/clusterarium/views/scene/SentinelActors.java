@@ -1,6 +1,5 @@
 package org.clusterarium.views.scene;
 
-import org.clusterarium.model.trace.ShownMoments;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.scene.Actor.Phrase;
 import org.clusterarium.views.theme.Token;
@@ -62,7 +62,8 @@ final class SentinelActors {
         this.moment = moment;
         this.words = words;
         for (TraceEvent event : moment.events()) {
-            if (event instanceof TraceEvent.SentinelPublished sentinelEvent && event.timeMicros() + ShownMoments.lagMicros(sentinelEvent.event()) <= moment.nowMicros()) {
+            if (event instanceof TraceEvent.SentinelPublished sentinelEvent
+                    && event.timeMicros() + ShownMoments.lagMicros(sentinelEvent.event()) <= moment.nowMicros()) {
                 read(sentinelEvent);
             }
         }

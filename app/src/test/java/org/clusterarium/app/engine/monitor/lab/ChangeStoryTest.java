@@ -1,7 +1,7 @@
 package org.clusterarium.app.engine.monitor.lab;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,6 +19,7 @@ import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.Narrator;
 import org.clusterarium.views.words.NodeNames;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The story, the large sentence and <i>Explain steps</i> during joins, moves and removals. */
@@ -47,7 +48,7 @@ class ChangeStoryTest {
 
     private void send(ClusterNode to, String command) {
         lab.gateway().send(to.address(), NodeCommand.of(command.split(" ")));
-lab.runFor(SECOND / 2);
+        lab.runFor(SECOND / 2);
     }
 
     private List<String> rests(long sinceMicros) {

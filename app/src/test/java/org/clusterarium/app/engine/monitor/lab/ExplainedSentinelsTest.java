@@ -1,25 +1,26 @@
 package org.clusterarium.app.engine.monitor.lab;
 
-import java.util.stream.Collectors;
-import org.clusterarium.model.trace.ShardHistory;
-import org.clusterarium.views.scene.Hearsay;
-import org.junit.jupiter.api.Test;
-import org.clusterarium.views.scene.LiveScene;
-import org.clusterarium.views.scene.Actor;
-import org.clusterarium.views.scene.Viewport;
-import org.clusterarium.views.scene.Focus;
-import org.clusterarium.views.scene.Moment;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.Narrator;
+import org.clusterarium.views.scene.Actor;
+import org.clusterarium.views.scene.Focus;
+import org.clusterarium.views.scene.Hearsay;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.Moment;
 import org.clusterarium.views.scene.StepPace;
+import org.clusterarium.views.scene.Viewport;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,10 +31,10 @@ class ExplainedSentinelsTest {
     private final Narrator narrator = new Narrator(Locale.ENGLISH);
 
     private static Timeline failover(long seed) {
-return failedOver(seed).timeline();
-}
+        return failedOver(seed).timeline();
+    }
 
-private static VirtualLab failedOver(long seed) {
+    private static VirtualLab failedOver(long seed) {
         VirtualLab lab = VirtualLab.form(new VirtualLab.Options("test", Scenario.of(LabOptions.SENTINELS, seed)));
         lab.runFor(5 * SECOND);
         lab.inject(new Fault.KillHost("host01"));
@@ -81,9 +82,10 @@ private static VirtualLab failedOver(long seed) {
     private String sentinelsAt(VirtualLab lab, String caption) {
         long micros = line(lab.timeline(), caption).timeMicros();
         Moment moment = Moment.of(lab, micros, new ShardHistory(lab.timeline()).at(micros));
-        return new LiveScene(moment, Hearsay.NONE, Focus.NONE, new Viewport(920, 440, Locale.ENGLISH, true, true)).actors().stream()
-                .filter(actor -> actor.kind() == Actor.Kind.SENTINEL)
-                .map(actor -> actor.role().text() + ", " + actor.note().text())
-                .collect(Collectors.joining("; "));
+        return new LiveScene(moment, Hearsay.NONE, Focus.NONE, new Viewport(920, 440, Locale.ENGLISH, true, true))
+                .actors().stream()
+                        .filter(actor -> actor.kind() == Actor.Kind.SENTINEL)
+                        .map(actor -> actor.role().text() + ", " + actor.note().text())
+                        .collect(Collectors.joining("; "));
     }
 }
