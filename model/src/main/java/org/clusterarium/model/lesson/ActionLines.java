@@ -89,7 +89,8 @@ final class ActionLines {
     private static String quoted(byte[] word) {
         String text = new String(word, StandardCharsets.ISO_8859_1);
         boolean looksLikeNode = NodeReferences.isIn(text);
-        if (text.matches("[!#-&(-~]+") && !looksLikeNode) {
+        // the web page's regular expressions refuse a range that ends in an ampersand
+        if (text.matches("[!-~]+") && !text.contains("\"") && !text.contains("'") && !looksLikeNode) {
             return text;
         }
         StringBuilder quoted = new StringBuilder("\"");
