@@ -43,6 +43,7 @@ module org.clusterarium.views {
     exports org.clusterarium.views.topology;
     exports org.clusterarium.views.whatif;
     exports org.clusterarium.views.wizard;
+    exports org.clusterarium.views.wizard.addnode;
     exports org.clusterarium.views.wizard.catalog;
     exports org.clusterarium.views.wizard.connect;
 }

@@ -32,6 +32,8 @@ import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.BusContent;
+import org.clusterarium.model.trace.Carrier;
+import org.clusterarium.model.trace.NewsKind;
 import org.clusterarium.model.trace.TraceEvent;
 
 /** Recordings full of odd values, by seed. */
@@ -165,7 +167,7 @@ final class Recordings {
     }
 
     private TraceEvent event() {
-        return switch (random.nextInt(19)) {
+        return switch (random.nextInt(20)) {
             case 0 -> new TraceEvent.FaultInjected(time(), fault());
             case 1 -> new TraceEvent.ProcessChanged(time(), node(), process());
             case 2 -> new TraceEvent.Suspected(time(), node(), node(), random.nextBoolean());
@@ -192,8 +194,42 @@ final class Recordings {
             case 14 ->
                 new TraceEvent.Refusing(
                         time(), node(), Optional.of(WriteObstacle.MEMORY).filter(any -> random.nextBoolean()));
+            case 19 ->
+                new TraceEvent.BeliefChanged(
+                        time(),
+                        node(),
+                        NewsKind.values()[random.nextInt(NewsKind.values().length)],
+                        node(),
+                        random.nextBoolean(),
+                        Optional.of(slots()).filter(any -> random.nextBoolean()),
+                        List.of(node(), node()),
+                        random.nextInt(15_000),
+                        Optional.of(carrier()).filter(any -> random.nextBoolean()));
             default -> new TraceEvent.CoverageChanged(time(), random.nextInt(16_385));
         };
+    }
+
+    private Carrier carrier() {
+        return switch (random.nextInt(3)) {
+            case 0 -> new Carrier.Bus(node(), BusMessageType.PONG, content());
+            case 1 ->
+                new Carrier.Hello(
+                        node(), Optional.of(node()).filter(any -> random.nextBoolean()), node(), time(), time());
+            default -> new Carrier.Info(node(), List.of(node(), node()));
+        };
+    }
+
+    private BusContent content() {
+        return new BusContent(
+                random.nextInt(9),
+                random.nextInt(9),
+                random.nextInt(16_385),
+                Optional.of(node()),
+                random.nextInt(99),
+                4,
+                List.of(node(), node()),
+                List.of(),
+                List.of(node()));
     }
 
     private Fault fault() {
@@ -211,17 +247,7 @@ final class Recordings {
                 random.nextBoolean(),
                 random.nextInt(100_000),
                 TraceEvent.Evidence.values()[random.nextInt(2)],
-                Optional.of(new BusContent(
-                                random.nextInt(9),
-                                random.nextInt(9),
-                                random.nextInt(16_385),
-                                Optional.of(node()),
-                                random.nextInt(99),
-                                4,
-                                List.of(node(), node()),
-                                List.of(),
-                                List.of(node())))
-                        .filter(any -> random.nextBoolean()));
+                Optional.of(content()).filter(any -> random.nextBoolean()));
     }
 
     private SlotSet slots() {
