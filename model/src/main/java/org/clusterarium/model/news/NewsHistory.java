@@ -32,12 +32,13 @@ public final class NewsHistory {
         pieces = new NewsPieces(timeline, List.of(), List.of());
     }
 
-    /** The pieces that have begun by a moment, the oldest first. */
+    /** The pieces that have begun by a moment, the oldest first. Before the first poll, nothing tells what was new. */
     public List<News> until(long micros) {
         catchUp();
+        long startMicros = timeline.startMicros();
         return pieces.all.stream()
                 .map(piece -> piece.news)
-                .filter(news -> news.beganMicros() <= micros)
+                .filter(news -> news.beganMicros() >= startMicros && news.beganMicros() <= micros)
                 .toList();
     }
 
@@ -83,7 +84,10 @@ public final class NewsHistory {
         return counts.map(change -> new NewsSpread.Tally(
                         change.node(),
                         change.reporters().stream().filter(masters::contains).toList(),
-                        voters))
+                        voters,
+                        change.reporters().stream()
+                                .anyMatch(node -> masters.contains(node)
+                                        && topology.slotsOf(node).isEmpty())))
                 .filter(tally -> !tally.reporters().isEmpty())
                 .reduce((best, other) ->
                         other.reporters().size() > best.reporters().size() ? other : best);

@@ -27,8 +27,9 @@ public record NewsSpread(
      *
      * @param masters how many masters have slots
      * @param reporters masters; the judge is among them if it is one, and suspects the node itself
+     * @param hasSlotless whether a reporter is a master without slots
      */
-    public record Tally(NodeId judge, List<NodeId> reporters, int masters) {}
+    public record Tally(NodeId judge, List<NodeId> reporters, int masters, boolean hasSlotless) {}
 
     /** The changes that a message has caused, in order. */
     public List<BeliefChanged> arrows() {
@@ -43,6 +44,14 @@ public record NewsSpread(
                         || change.reporters().contains(change.node()))
                 .map(BeliefChanged::node)
                 .distinct()
+                .toList();
+    }
+
+    /** The nodes that have learned the news, and no longer believe it. */
+    public List<NodeId> doubting() {
+        return unaware().stream()
+                .filter(node ->
+                        reports.stream().anyMatch(report -> report.node().equals(node)))
                 .toList();
     }
 

@@ -201,7 +201,7 @@ final class Recordings {
                         NewsKind.values()[random.nextInt(NewsKind.values().length)],
                         node(),
                         random.nextBoolean(),
-                        Optional.of(slots()).filter(any -> random.nextBoolean()),
+                        Optional.of(slots()).filter(bound -> !bound.isEmpty()),
                         List.of(node(), node()),
                         random.nextInt(15_000),
                         Optional.of(carrier()).filter(any -> random.nextBoolean()));

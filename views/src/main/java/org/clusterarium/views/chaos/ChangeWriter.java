@@ -3,6 +3,7 @@ package org.clusterarium.views.chaos;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.news.ChangeHistory;
 import org.clusterarium.model.news.ChangeStep;
@@ -73,14 +74,20 @@ final class ChangeWriter {
             case KNOWN -> isOfNode ? ".node" : ".slots";
             case MOVED -> step.slots().isEmpty() ? ".none" : "";
             // newer servers can also move slots without marks and SETSLOT
-            case OWNS ->
-                story.steps().stream()
-                                .takeWhile(earlier -> earlier != step)
-                                .anyMatch(earlier -> earlier.kind() == Kind.IMPORTING)
-                        ? ".setslot"
+            case OWNS -> before(story, step).anyMatch(earlier -> earlier.kind() == Kind.IMPORTING) ? ".setslot" : "";
+            // the first slots of a quick move change their owner before a poll has seen any marks
+            case IMPORTING, KEYS ->
+                before(story, step)
+                                .anyMatch(earlier -> earlier.kind() == Kind.OWNS
+                                        && earlier.node().equals(step.node()))
+                        ? ".more"
                         : "";
             default -> "";
         };
+    }
+
+    private static Stream<ChangeStep> before(ChangeStory story, ChangeStep step) {
+        return story.steps().stream().takeWhile(earlier -> earlier != step);
     }
 
     private static boolean isMeet(ChangeStep step) {

@@ -64,7 +64,7 @@ final class NewsPanel {
                     number == opened ? Token.WARN : Token.TEXT,
                     number));
         }
-        words.unaware(spread).ifPresent(text -> list.add(paragraph(text, Face.TEXT, Token.MUTED, 0)));
+        words.unaware(spread).forEach(text -> list.add(paragraph(text, Face.TEXT, Token.MUTED, 0)));
         List<Paragraph> inside = opened == 0
                 ? List.of()
                 : inside(words.title(opened, all.get(opened - 1)), words.inside(spread.news(), all.get(opened - 1)));

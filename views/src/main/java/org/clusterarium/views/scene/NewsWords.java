@@ -79,18 +79,21 @@ public final class NewsWords {
 
     String counter(NewsSpread spread) {
         return words.text(
-                "news.counter", spread.knowing().size(), spread.audience().size());
+                spread.doubting().isEmpty() ? "news.counter" : "news.counter.over",
+                spread.knowing().size(),
+                spread.audience().size());
     }
 
-    /** The failure reports that decide, and how many masters there are. */
+    /** The failure reports that decide. Masters without slots report too, but are not among those of which a majority is needed. */
     Optional<String> tally(NewsSpread spread) {
-        return spread.tally()
-                .map(tally -> words.text(
-                        "news.tally",
-                        words.name(tally.judge()),
-                        lists.nodes(tally.reporters()),
-                        tally.reporters().size(),
-                        tally.masters()));
+        return spread.tally().map(tally -> {
+            String judge = words.name(tally.judge());
+            String reporters = lists.nodes(tally.reporters());
+            return tally.hasSlotless()
+                    ? words.text("news.tally.needed", judge, reporters, tally.masters() / 2 + 1)
+                    : words.text(
+                            "news.tally", judge, reporters, tally.reporters().size(), tally.masters());
+        });
     }
 
     /** Who has needed no message; on real servers, that no message is known. */
@@ -104,10 +107,20 @@ public final class NewsWords {
                 .map(nodes -> words.text(key, lists.nodes(nodes)));
     }
 
-    Optional<String> unaware(NewsSpread spread) {
-        return Optional.of(spread.unaware())
-                .filter(nodes -> !nodes.isEmpty())
-                .map(nodes -> words.text("news.unaware", lists.nodes(nodes), nodes.size()));
+    /** Who has given the news up, and who has never had it. */
+    List<String> unaware(NewsSpread spread) {
+        List<NodeId> doubting = spread.doubting();
+        List<NodeId> untold = spread.unaware().stream()
+                .filter(node -> !doubting.contains(node))
+                .toList();
+        List<String> lines = new ArrayList<>();
+        if (!doubting.isEmpty()) {
+            lines.add(words.text("news.over", lists.nodes(doubting), doubting.size()));
+        }
+        if (!untold.isEmpty()) {
+            lines.add(words.text("news.unaware", lists.nodes(untold), untold.size()));
+        }
+        return lines;
     }
 
     /** The fields of the message of an arrow. The last line says what was new to its receiver. */
@@ -151,7 +164,8 @@ public final class NewsWords {
                 words.name(from),
                 words.name(content.master().orElse(from)),
                 words.quantities().count(content.slots()),
-                Long.toString(content.configEpoch())));
+                Long.toString(content.configEpoch()),
+                content.slots()));
         lines.add(words.text(
                 "inside.header",
                 Long.toString(content.currentEpoch()),

@@ -106,6 +106,21 @@ class ChangeStoryTest {
     }
 
     @Test
+    void marksThatAreSeenAfterTheFirstNewOwnerBelongToTheNextSlots() {
+        send(node("C"), "SET foo bar");
+        send(node("A"), "CLUSTER SETSLOT 12181 NODE " + node("A").id().value());
+        send(node("C"), "CLUSTER SETSLOT 12181 NODE " + node("A").id().value());
+        send(node("A"), "CLUSTER BUMPEPOCH");
+        move(12182);
+
+        assertThat(rests(0))
+                .containsSubsequence(
+                        "A is the new owner of slot 12181",
+                        "The next slots follow. IMPORTING: A expects slot 12182 from C",
+                        "Keys have gone from C to A");
+    }
+
+    @Test
     void aMoveHasOneSetOfLinesForAllItsSlots() {
         send(node("C"), "SET foo bar");
         move(12182);

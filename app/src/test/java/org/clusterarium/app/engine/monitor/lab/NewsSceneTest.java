@@ -119,6 +119,27 @@ class NewsSceneTest {
     }
 
     @Test
+    void newsThatIsOverIsNotCalledUnknown() {
+        play(new Fault.KillHost("host02"), 6);
+        play(new Fault.HealAll(), 10);
+
+        assertThat(words(scene("layout ring;news failure B")))
+                .contains("0 of 5 still believe it", "no longer believe it");
+    }
+
+    @Test
+    void whatWasSaidBeforeTheFirstPollIsNoNews() {
+        play(new Fault.KillHost("host02"), 6);
+        RecordedTimeline late = new RecordedTimeline();
+        NewsHistory history = new NewsHistory(late);
+        lab.timeline().beliefs(Long.MIN_VALUE, Long.MAX_VALUE).forEach(late::append);
+        assertThat(history.until(Long.MAX_VALUE)).isNotEmpty();
+        late.append(lab.latest());
+
+        assertThat(history.until(Long.MAX_VALUE)).isEmpty();
+    }
+
+    @Test
     void aLineOfThePanelOpensItsMessage() {
         play(new Fault.KillHost("host02"), 6);
         LiveScene scene = scene("layout ring;news failure B");
