@@ -17,6 +17,8 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.model.trace.ShownMoments;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -63,7 +65,12 @@ class SentinelSceneTest {
         }
         // an election takes a millisecond
         labels.clear();
-        lab.timeline().events(killed, lab.nowMicros()).forEach(event -> read(event.timeMicros()));
+        lab.timeline()
+                .events(killed, lab.nowMicros())
+                .forEach(event -> read(event.timeMicros()
+                        + (event instanceof TraceEvent.SentinelPublished published
+                                ? ShownMoments.lagMicros(published.event())
+                                : 0)));
 
         assertThat(messages.keySet())
                 .contains(MessageKind.PING, MessageKind.PONG)
