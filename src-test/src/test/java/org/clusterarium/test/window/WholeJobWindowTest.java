@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
+import javafx.scene.control.ComboBox;
 import javafx.scene.input.MouseButton;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.topology.HashSlot;
@@ -125,7 +126,11 @@ class WholeJobWindowTest {
     }
 
     private void addAMasterAndRemoveIt() {
-        window.click("picture-add-host");
+        window.press("wizard.add-node");
+        window.awaitText("add-node-source", "Start a new Java node");
+        window.onFx(() -> ((ComboBox<?>) window.find("#add-node-host").getFirst())
+                .getSelectionModel()
+                .selectLast());
         window.awaitText("add-node-host", "host04");
         window.click("wizard-next");
         window.click("add-node-role-master");
