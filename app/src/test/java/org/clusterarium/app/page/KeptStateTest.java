@@ -124,6 +124,7 @@ class KeptStateTest {
         return log;
     }
 
+    @Tag("nightly")
     @Test
     void anExperimentWithItsVotesAndResultOnAPhone() throws IOException {
         assertThat(read("who-is-right", Browser.PHONE)).contains("running");

@@ -91,6 +91,7 @@ class SavedPageTest {
     }
 
     /** A link is the whole story: the page of another scenario, in another browser, repeats the run. */
+    @Tag("nightly")
     @Test
     void theAddressOpensTheSameRunInAnotherBrowser() throws IOException {
         List<String> first = List.of(Browser.FIREFOX

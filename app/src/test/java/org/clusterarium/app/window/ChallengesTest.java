@@ -18,6 +18,7 @@ import org.clusterarium.views.lesson.ChallengeWords;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.words.NodeNames;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -77,6 +78,7 @@ class ChallengesTest {
                 .isPresent();
     }
 
+    @Tag("nightly")
     @ParameterizedTest
     @FieldSource("ATTEMPTS")
     void theSolutionWinsAndTheNearMissIsExplained(Attempts attempts) {

@@ -50,6 +50,7 @@ class ChangingAddressTest {
     private Commands commands;
     private int runs;
 
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource
     void commandsOnACluster(Front kind) {
@@ -152,6 +153,7 @@ class ChangingAddressTest {
         assertThat(faults).isEmpty();
     }
 
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource
     void commandsOnSentinels(Front kind) {

@@ -38,6 +38,7 @@ class DamagedClustersTest {
         commands = new Commands(folder);
     }
 
+    @Tag("nightly")
     @Test
     void everyDamageIsFoundAsByRedisCliAndRepairedWithoutLosingAKey() {
         List<Damage> damages = Damage.all();

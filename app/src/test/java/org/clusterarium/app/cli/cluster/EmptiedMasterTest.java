@@ -22,6 +22,7 @@ class EmptiedMasterTest {
     @TempDir
     private Path folder;
 
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource(names = {"REDIS_7", "REDIS_8_6", "VALKEY_9"})
     void withoutConfigItFollowsTheReceiverAfterAWarning(TestServer server) {
@@ -48,6 +49,7 @@ class EmptiedMasterTest {
         }
     }
 
+    @Tag("nightly")
     @ParameterizedTest
     @CsvSource({
         "REDIS_6_2,false",

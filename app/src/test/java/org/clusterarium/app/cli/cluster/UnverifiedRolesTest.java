@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers report their planned roles, but a replica copies nothing, or a restart would bring the old roles back. */
-@Tag("slow")
+@Tag("nightly")
 class UnverifiedRolesTest {
     @TempDir
     private Path folder;

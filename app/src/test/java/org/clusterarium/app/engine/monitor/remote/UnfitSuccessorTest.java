@@ -67,7 +67,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas that take over without the keys or the rights of their master. */
-@Tag("slow")
+@Tag("nightly")
 class UnfitSuccessorTest {
     private static final String SLOT_OF_FOO = Integer.toString(HashSlot.of("foo".getBytes(StandardCharsets.UTF_8)));
     private static final int KEYS = 50;

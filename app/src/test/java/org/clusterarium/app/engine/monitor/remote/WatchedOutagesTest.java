@@ -70,7 +70,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Outages that polls alone do not show, or that look worse than they are. */
-@Tag("slow")
+@Tag("nightly")
 class WatchedOutagesTest {
     @TempDir
     private Path journals;

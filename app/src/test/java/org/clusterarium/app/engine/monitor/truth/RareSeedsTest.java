@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Seeds whose coincidence the first seeds of {@link NoFalseStatementTest} lack. A change of {@link ScriptDraw} gives them other scripts. */
-@Tag("slow")
+@Tag("nightly")
 class RareSeedsTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource({

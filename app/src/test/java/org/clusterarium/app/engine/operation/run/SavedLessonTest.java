@@ -146,6 +146,7 @@ class SavedLessonTest {
         }
     }
 
+    @Tag("nightly")
     @Test
     void aLabOnRealSockets() throws LabStartException {
         Lesson lesson;
