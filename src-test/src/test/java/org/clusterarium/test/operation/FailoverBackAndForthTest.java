@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * timeouts, and for two more it holds no new one: findings/failover-back-and-forth-loses-writes.sh.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
+@Tag("nightly")
 class FailoverBackAndForthTest {
     private static final int FAILOVERS = 8;
     private static final int KEYS = 300;

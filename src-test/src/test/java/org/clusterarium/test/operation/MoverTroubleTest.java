@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever stops a reshard: the user is told what it was and the way out, nothing is lost, and the way out works. */
-@Tag("slow")
+@Tag("nightly")
 class MoverTroubleTest {
     private static final int KEYS = 2_000;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What keeps Sentinels from a failover is provoked on real servers and found; a healthy deployment of any version has no findings. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
+@Tag("nightly")
 class SentinelFindingsTest {
     private static final String NAME = WatchedGroup.NAME;
 

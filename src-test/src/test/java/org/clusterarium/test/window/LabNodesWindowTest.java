@@ -50,6 +50,7 @@ class LabNodesWindowTest {
     @TempDir
     private Path folder;
 
+    @Tag("nightly")
     @ParameterizedTest
     @CsvSource({"CLUSTER, false, 0", "CLUSTER, true, 4096", "SENTINELS, false, 0", "SENTINELS, true, 0"})
     void theWizardStartsANodeAndTheOtherOneStopsIt(NewLab.Kind kind, boolean isSimulated, int slots) {
@@ -365,6 +366,7 @@ class LabNodesWindowTest {
         }
     }
 
+    @Tag("nightly")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void plainReplicationGetsSentinelsThatReplaceItsMaster(boolean isSimulated) {
