@@ -39,6 +39,7 @@
     <assertj.version>3.27.7</assertj.version>
     <atlantafx.version>3.0.0</atlantafx.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <controlsfx.version>11.2.7</controlsfx.version>
     <errorprone.version>2.54.0</errorprone.version>
     <commonmark.version>0.33.0</commonmark.version>
@@ -202,6 +203,11 @@
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>org.msgpack</groupId>

@@ -17,6 +17,7 @@ module org.clusterarium.app {
     requires jdk.unsupported;
     requires lettuce.core;
     requires msgpack.core;
+    requires org.apache.commons.io;
     requires org.apache.sshd.osgi;
     requires org.bouncycastle.provider;
     requires org.clusterarium.model;

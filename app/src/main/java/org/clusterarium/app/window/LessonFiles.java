@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.storage.AtomicFile;
-import org.clusterarium.app.engine.storage.EditedText;
+import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.page.LessonFolder;
 import org.clusterarium.model.lesson.ExperimentProblem;
@@ -74,7 +74,7 @@ final class LessonFiles extends WindowFiles {
     /** Reads the file; returns the previous text if it is missing. Many editors replace a file on saving, so it is gone for a moment. */
     private static String read(Path file, String before) throws IOException {
         try {
-            return EditedText.read(file);
+            return TextFiles.read(file);
         } catch (NoSuchFileException e) {
             if (before.isEmpty()) {
                 throw e;

@@ -21,9 +21,9 @@ import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.session.FreePorts;
 import org.clusterarium.app.engine.storage.AtomicFile;
 import org.clusterarium.app.engine.storage.ChannelsFile;
-import org.clusterarium.app.engine.storage.EditedText;
 import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.app.engine.storage.SettingsFile;
+import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.launch.ProductVersion;
@@ -273,7 +273,7 @@ final class WindowJob {
 
         private void open(Path chosen) {
             load(FileKind.EXPERIMENT, chosen, file -> {
-                String text = EditedText.read(file);
+                String text = TextFiles.read(file);
                 window.onWindowThread(() -> window.experiment().text().set(text));
             });
         }
@@ -314,7 +314,7 @@ final class WindowJob {
         void open(Path chosen) {
             window.simulations()
                     .get()
-                    .ifPresent(port -> load(FileKind.SIMULATION, chosen, file -> port.open(EditedText.read(file))));
+                    .ifPresent(port -> load(FileKind.SIMULATION, chosen, file -> port.open(TextFiles.read(file))));
         }
     }
 

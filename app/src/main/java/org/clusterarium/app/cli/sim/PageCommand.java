@@ -1,7 +1,6 @@
 package org.clusterarium.app.cli.sim;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +8,7 @@ import java.util.Locale;
 import org.clusterarium.app.cli.base.BaseCommand;
 import org.clusterarium.app.cli.base.NameChoice;
 import org.clusterarium.app.engine.storage.AtomicFile;
-import org.clusterarium.app.engine.storage.EditedText;
+import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.app.page.InventedNames;
 import org.clusterarium.app.page.LessonFolder;
@@ -102,12 +101,10 @@ public final class PageCommand extends SimulationCommand {
 
         private static LessonPage read(Path file) throws IOException {
             try {
-                Lesson lesson = LessonReader.read(EditedText.read(file), new LessonFolder(file));
+                Lesson lesson = LessonReader.read(TextFiles.read(file), new LessonFolder(file));
                 return new LessonPage(String.valueOf(file.getFileName()).replaceFirst("\\.md$", ""), lesson, lesson);
             } catch (ExperimentProblem wrong) {
                 throw new IOException(file + ", line " + wrong.line() + ": " + wrong.getMessage(), wrong);
-            } catch (CharacterCodingException noText) {
-                throw new IOException(file + " is no text in UTF-8.", noText);
             }
         }
     }

@@ -18,8 +18,8 @@ import org.clusterarium.app.engine.monitor.lab.RunCopy;
 import org.clusterarium.app.engine.monitor.lab.TwinMaker;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
-import org.clusterarium.app.engine.storage.EditedText;
 import org.clusterarium.app.engine.storage.RecordingStore;
+import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.launch.StoryEntry;
@@ -101,7 +101,7 @@ public abstract class SimulationCommand extends ServerCommand {
                     ? RunCopy.of(recording.timeline(), copy)
                     : copy.apply(recording.timeline().snapshotAt(recording.toMicros()));
         }
-        return ScenarioText.read(EditedText.read(file));
+        return ScenarioText.read(TextFiles.read(file));
     }
 
     private static Scenario copy(Session session) {

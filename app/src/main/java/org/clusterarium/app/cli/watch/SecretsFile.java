@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.clusterarium.app.engine.storage.EditedText;
 import org.clusterarium.app.engine.storage.OwnerOnly;
+import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.model.text.ShellText;
 
 /**
@@ -47,7 +47,7 @@ final class SecretsFile {
         Map<String, String> values = new HashMap<>();
         if (file.isPresent()) {
             requirePrivate(file.get(), environment);
-            List<String> lines = EditedText.read(file.get()).lines().toList();
+            List<String> lines = TextFiles.read(file.get()).lines().toList();
             for (int i = 0; i < lines.size(); i++) {
                 Matcher line = LINE.matcher(lines.get(i));
                 if (line.matches() && !line.group().startsWith("#")) {

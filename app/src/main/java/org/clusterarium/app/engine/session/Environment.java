@@ -20,11 +20,11 @@ import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.SshTunnel;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
-import org.clusterarium.app.engine.storage.EditedText;
 import org.clusterarium.app.engine.storage.Keychain;
 import org.clusterarium.app.engine.storage.KnownServers;
 import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.app.engine.storage.SettingsFile;
+import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
@@ -209,7 +209,7 @@ public record Environment(
     private Optional<char[]> givenPassword(Optional<Path> file, boolean ask, String name) throws IOException {
         if (file.isPresent()) {
             return Optional.of(
-                    EditedText.read(file.get()).lines().findFirst().orElse("").toCharArray());
+                    TextFiles.read(file.get()).lines().findFirst().orElse("").toCharArray());
         }
         if (ask) {
             java.io.Console console = System.console();

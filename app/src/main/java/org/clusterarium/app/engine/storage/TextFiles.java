@@ -1,0 +1,60 @@
+package org.clusterarium.app.engine.storage;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.Charsets;
+import org.apache.commons.io.input.BOMInputStream;
+
+/** Turns the bytes of users' files into text: UTF-8, or what a byte order mark names. Windows PowerShell 5 writes UTF-16 with such a mark. */
+public final class TextFiles {
+    private TextFiles() {}
+
+    /** Makes something of a text. */
+    @FunctionalInterface
+    public interface Parser<T> {
+        T parse(Reader text) throws IOException;
+    }
+
+    /**
+     * The whole text of a file.
+     *
+     * @throws IOException if the file cannot be read, or is in another encoding; the message then says so
+     */
+    public static String read(Path file) throws IOException {
+        return read(file, Reader::readAllAsString);
+    }
+
+    /** As {@link #read(Path)}, for a file that may be too large to hold. */
+    public static <T> T read(Path file, Parser<T> parser) throws IOException {
+        try (InputStream bytes = Files.newInputStream(file)) {
+            return parser.parse(decode(bytes, CodingErrorAction.REPORT));
+        } catch (CharacterCodingException e) {
+            throw new IOException(file + " is not text in UTF-8 or UTF-16. Save it as UTF-8.", e);
+        }
+    }
+
+    /**
+     * The text of a stream, without its byte order mark.
+     *
+     * @param onBadBytes what happens to bytes that are no characters
+     */
+    public static Reader decode(InputStream bytes, CodingErrorAction onBadBytes) throws IOException {
+        BOMInputStream marked = BOMInputStream.builder()
+                .setInputStream(bytes)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+        return new InputStreamReader(
+                marked,
+                Charsets.toCharset(marked.getBOMCharsetName(), StandardCharsets.UTF_8)
+                        .newDecoder()
+                        .onMalformedInput(onBadBytes));
+    }
+}
