@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.app.cli.base.Terminal;
 import org.clusterarium.app.cli.base.Verdicts;
+import org.clusterarium.app.engine.history.HttpProxies;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.app.launch.Console;
@@ -45,6 +46,9 @@ public final class Main {
         boolean json = List.of(arguments).contains("--json");
         if (isBrief) {
             WarmUp.start(json);
+        } else {
+            // the window and the collector post to webhooks, and this must precede their first socket
+            HttpProxies.ofProcess();
         }
         Environment environment = new Environment(System.getProperties(), System.getenv(), System.in);
         PrintWriter out = Terminal.writer(System.out, json);

@@ -3,7 +3,6 @@ package org.clusterarium.app.collector;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.SystemCommands;
-import org.clusterarium.app.engine.history.Http;
+import org.clusterarium.app.engine.history.HttpProxies;
 import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.health.Notification;
@@ -27,9 +26,6 @@ public final class Notifier implements AutoCloseable {
     /** Delays before the retries of a webhook. The network failure that hit the servers may affect the webhook too. */
     public static final List<Duration> RETRIES =
             Stream.of(2, 10, 30, 60, 180).map(Duration::ofSeconds).toList();
-
-    private static final int TOO_MANY_REQUESTS = 429;
-    private static final int SERVER_ERROR = 500;
 
     private final Supplier<IncidentWords> words;
     private final Consumer<String> complain;
@@ -77,7 +73,7 @@ public final class Notifier implements AutoCloseable {
     private List<CompletableFuture<Optional<String>>> deliver(
             Notification notification, Notifications.Channels channels, List<Duration> pauses) {
         IncidentWords currentWords = words.get();
-        String json = Json.write(IncidentDocument.of(notification, currentWords));
+        IncidentDocument.NotificationDocument document = IncidentDocument.of(notification, currentWords);
         String title = currentWords.title(notification);
         String summary = currentWords.summary(notification.incident());
         List<CompletableFuture<Optional<String>>> results = new ArrayList<>();
@@ -85,19 +81,23 @@ public final class Notifier implements AutoCloseable {
             results.add(attempt(desktop, "desktop", currentWords, () -> SystemCommands.showOnDesktop(title, summary)));
         }
         if (!channels.webhook().isEmpty()) {
-            results.add(attempt(webhook, "webhook", currentWords, () -> post(channels.webhook(), json, pauses)));
+            results.add(attempt(
+                    webhook,
+                    "webhook",
+                    currentWords,
+                    () -> new Webhook(channels.webhook(), HttpProxies.ofProcess()).post(document, pauses)));
         }
         if (!channels.command().isEmpty()) {
             Map<String, String> variables = Map.of(
                     "CLUSTERARIUM_EVENT", notification.kind().name(),
                     "CLUSTERARIUM_DEPLOYMENT", notification.deployment(),
                     "CLUSTERARIUM_STATE", notification.state().name(),
-                    "CLUSTERARIUM_TEXT", (title + " " + summary).strip());
+                    "CLUSTERARIUM_TEXT", document.text());
             results.add(attempt(
                     command,
                     "command",
                     currentWords,
-                    () -> SystemCommands.inShell(channels.command(), variables, json)));
+                    () -> SystemCommands.inShell(channels.command(), variables, Json.write(document))));
         }
         return results;
     }
@@ -117,23 +117,6 @@ public final class Notifier implements AutoCloseable {
                     }
                 },
                 queue);
-    }
-
-    private static void post(String address, String json, List<Duration> pauses)
-            throws IOException, InterruptedException {
-        for (Iterator<Duration> next = pauses.iterator(); ; Thread.sleep(next.next())) {
-            try {
-                Http.post(address, "application/json", json);
-                return;
-            } catch (IOException e) {
-                boolean isFinal = e instanceof Http.StatusException refused
-                        && refused.status() < SERVER_ERROR
-                        && refused.status() != TOO_MANY_REQUESTS;
-                if (isFinal || !next.hasNext()) {
-                    throw e;
-                }
-            }
-        }
     }
 
     /** Stops the queues. Notifications that are still waiting are dropped. */

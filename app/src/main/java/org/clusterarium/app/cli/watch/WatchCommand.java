@@ -98,7 +98,7 @@ public final class WatchCommand extends ServerCommand {
             names = "--webhook",
             paramLabel = "URL",
             description =
-                    "Post notifications there as JSON. If the URL is a secret, write webhook=URL into the secrets file.")
+                    "Post notifications to Slack, Teams, DingTalk, WeCom or Feishu, or as JSON to another URL. If the URL is a secret, write webhook=URL into the secrets file.")
     private String webhook = "";
 
     @Option(

@@ -16,6 +16,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
@@ -65,6 +66,15 @@ public final class Json {
             throw unreadable.getCause();
         } catch (JacksonException other) {
             return Optional.empty();
+        }
+    }
+
+    /** Reads a text of any shape. The result is a missing node if the text is not JSON. */
+    public static JsonNode tree(String text) {
+        try {
+            return MAPPER.readTree(text);
+        } catch (JacksonException other) {
+            return MAPPER.missingNode();
         }
     }
 
