@@ -56,6 +56,8 @@ public final class ConfigurationCheck {
 
     static final String SAVE = "save";
 
+    static final String TLS_PORT = "tls-port";
+
     /** Whether clients of a cluster are sent to addresses or to host names. */
     static final String ENDPOINT = "cluster-preferred-endpoint-type";
 
@@ -80,6 +82,7 @@ public final class ConfigurationCheck {
                                 ANNOUNCED_HOST,
                                 ANNOUNCED_PORT,
                                 ENDPOINT,
+                                TLS_PORT,
                                 OUTPUT_LIMIT,
                                 "stop-writes-on-bgsave-error",
                                 "min-replicas-to-write",

@@ -200,6 +200,11 @@ public sealed interface SentinelFinding extends Finding {
     @WireName("OutOfSentinelsReach")
     record OutOfReach(String master, NodeId server) implements SentinelFinding {}
 
+    /** The master lists a replica as online at what is probably its TLS port, while the Sentinels speak no TLS. */
+    @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaAtTlsPort")
+    record AtTlsPort(String master, NodeId replica) implements SentinelFinding {}
+
     /** A Sentinel that is dead still counts when a leader is elected. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("SentinelDead")

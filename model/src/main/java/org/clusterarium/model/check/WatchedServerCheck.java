@@ -128,7 +128,9 @@ final class WatchedServerCheck {
                     report -> report.replica(replica.instance().address())
                             .map(ReplicaReport::instance)
                             .orElse(replica.instance()));
-            if (isSilent) {
+            if (isSilent && isAtTlsPort(replica.instance().address())) {
+                findings.add(new SentinelFinding.AtTlsPort(name, server));
+            } else if (isSilent) {
                 findings.add(new SentinelFinding.ReplicaDown(name, server));
             } else if (ReplicaFitness.of(replica, master) == ReplicaFitness.FIT
                     && reports.isWithoutData(replica)
@@ -136,6 +138,25 @@ final class WatchedServerCheck {
                 findings.add(new SentinelFinding.WithoutData(name, server));
             }
         }
+    }
+
+    /**
+     * Whether the master has a replica online that no Sentinel has ever reached, and offers TLS at another port than the Sentinels use.
+     * With {@code tls-replication yes} a replica announces its TLS port ({@code replication.c}, syncWithMaster), and a Sentinel uses TLS for all links or none.
+     */
+    private boolean isAtTlsPort(NodeAddress replica) {
+        NodeId masterId = idOf(master.instance());
+        return !reports.haveReached(replica)
+                && servers.filter(seen -> {
+                            String tlsPort = seen.settingsOf(masterId).getOrDefault(ConfigurationCheck.TLS_PORT, "0");
+                            return !tlsPort.equals("0")
+                                    && !tlsPort.equals(Integer.toString(
+                                            master.instance().address().port()))
+                                    && seen.factsOf(masterId).replicas().stream()
+                                            .map(AddressId::of)
+                                            .anyMatch(AddressId.of(replica)::equals);
+                        })
+                        .isPresent();
     }
 
     /** Whether our own poll shows the replica's link as up. It may have come up after the Sentinel's last INFO. */

@@ -10,7 +10,6 @@ import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.PlanObstacle;
-import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.topology.ClusterNode;
@@ -28,7 +27,6 @@ import org.clusterarium.model.topology.SlotSet;
  * @param strangers pairs in which one node does not list the other yet; introducing them helps
  */
 public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membership.Gap> strangers) {
-    private static final long MILLIS_PER_SECOND = 1_000;
 
     public Agreement {
         strangers = List.copyOf(strangers);
@@ -123,9 +121,9 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
                 gap.with());
     }
 
-    /** Adds the remaining seconds of the FORGET ban to a NOT_ACCEPTED reason; returns other reasons unchanged. */
-    public static Reason withTimeLeft(Reason why, long waitedSeconds) {
-        long left = PlanStep.FORGET_WINDOW_MILLIS / MILLIS_PER_SECOND - waitedSeconds;
-        return why.what() == StepObstacle.NOT_ACCEPTED && left > 0 ? Reason.of(StepObstacle.UP_TO, why, left) : why;
+    /** Adds the seconds until the step gives up to a reason for which a node may not join for long; returns other reasons unchanged. */
+    public static Reason withTimeLeft(Reason why, long seconds) {
+        boolean mayLast = why.what() == StepObstacle.NOT_ACCEPTED || why.what() == StepObstacle.BUS_PORT_SILENT;
+        return mayLast && seconds > 0 ? Reason.of(StepObstacle.UP_TO, why, seconds) : why;
     }
 }

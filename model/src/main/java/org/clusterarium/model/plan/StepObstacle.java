@@ -60,6 +60,8 @@ public enum StepObstacle implements ReasonCode {
     LEARNT_AGAIN("nodes {0} have learnt of {1} again"),
     NOT_MET(
             "node {0} and {1} do not find each other. Every node must reach the port and the bus port of every other node, at the address that it announces"),
+    BUS_PORT_SILENT(
+            "node {0} gets no answer from the cluster bus port {1} of {2}. Open that port in the firewall, or correct cluster-announce-bus-port"),
     STILL_ANSWERS("node {0} still answers"),
     NOT_BACK_IN_SYNC("node {0} is not in sync with its master"),
     NOT_BACK("not all other nodes see node {0} again"),

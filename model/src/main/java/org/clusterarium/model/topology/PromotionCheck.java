@@ -20,6 +20,9 @@ public record PromotionCheck(
     /** The server answers other commands, but did not answer this check. */
     public static final PromotionCheck UNANSWERED = new PromotionCheck("", Set.of(), Set.of(), false, true);
 
+    /** The right to the channel on which Sentinels find each other. Without it, they count as disconnected from the server. */
+    public static final String HELLO_CHANNEL = "&__sentinel__:hello";
+
     private static final Set<String> AROUND_SLAVEOF = Set.of("multi", "config|rewrite", "client|kill", "exec");
 
     public PromotionCheck {
@@ -39,6 +42,9 @@ public record PromotionCheck(
 
     /** The denied rights as ACL SETUSER grants them, such as {@code +config|rewrite +slaveof}. */
     public String grant() {
-        return denied.stream().sorted().map(right -> "+" + right).collect(Collectors.joining(" "));
+        return denied.stream()
+                .sorted()
+                .map(right -> right.equals(HELLO_CHANNEL) ? right : "+" + right)
+                .collect(Collectors.joining(" "));
     }
 }

@@ -44,7 +44,7 @@ class HealthTest {
             SentinelSettingsDiffer SentinelSilent SentinelUnknown SeveralMasters SlotOpen SlotOpenOnReplica
             SlotsDisputed SlowNode StrayKeys ViewsDisagree WatchedTwice ServerListedTwice
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers
-            SentinelRightsMissing WatchedReplicaDown
+            SentinelRightsMissing WatchedReplicaDown ReplicaAtTlsPort
             AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites ReplicaEpochOld ReplicaLoginRefused
             AofMissing NetworkCut BacklogFillsMemory NodeTimeoutShort NoElection StillFlagged LastCopy MayRetakeSlots MasterLostKeys PasswordsDiffer MasterLacksUsers ReplicaAclRefuses
             """,

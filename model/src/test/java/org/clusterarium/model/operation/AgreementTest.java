@@ -49,8 +49,8 @@ class AgreementTest {
             assertThat(gap.lack()).isEqualTo(GapKind.UNLISTED);
             assertThat(gap.with()).hasSameSizeAs(OLD);
         });
-        assertThat(Agreement.withTimeLeft(why, 12).text()).endsWith("up to 48 s more");
-        assertThat(Agreement.withTimeLeft(why, 61)).isEqualTo(why);
+        assertThat(Agreement.withTimeLeft(why, 48).text()).endsWith("up to 48 s more");
+        assertThat(Agreement.withTimeLeft(why, 0)).isEqualTo(why);
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.clusterarium.model.text.Records;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -178,6 +179,14 @@ final class FindingArguments {
             case SentinelFinding.IdTwice f -> of(f.addresses());
             case SentinelFinding.Refuses f -> of(node(f.server()), nodes(f.sentinels()));
             case SentinelFinding.HidesInfo f -> of(node(f.server()), nodes(f.sentinels()));
+            case SentinelFinding.RightsMissing f ->
+                of(
+                        f.master(),
+                        node(f.server()),
+                        f.user(),
+                        f.rights(),
+                        f.rights().contains(PromotionCheck.HELLO_CHANNEL) ? 1 : 0);
+            case SentinelFinding.AtTlsPort f -> of(node(f.replica()));
             case SentinelFinding.OutOfReach f -> of(node(f.server()));
             case SentinelFinding.MasterDown f -> of(f.master(), node(f.server()), nextStep(f));
             case SentinelFinding.MasterIsReplica f ->

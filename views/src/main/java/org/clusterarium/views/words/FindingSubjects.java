@@ -67,6 +67,7 @@ public final class FindingSubjects {
             case SentinelFinding.FollowsOutsider f -> List.of(f.replica());
             case SentinelFinding.Refuses f -> List.of(f.server());
             case SentinelFinding.HidesInfo f -> List.of(f.server());
+            case SentinelFinding.AtTlsPort f -> List.of(f.replica());
             case SentinelFinding.OutOfReach f -> List.of(f.server());
             case SentinelFinding.WatchedTwice f -> List.of(f.server());
             case SentinelFinding.MasterUnwatched f -> List.of(f.server());

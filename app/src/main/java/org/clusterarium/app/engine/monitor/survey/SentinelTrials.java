@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,6 +18,7 @@ import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SentinelChannels;
 import org.clusterarium.model.parse.AclRules;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
@@ -42,6 +42,7 @@ public final class SentinelTrials {
             List.of("CLIENT", "CONFIG", "EXEC", "MULTI", "PUBLISH", "SLAVEOF", "SUBSCRIBE");
 
     static final NodeCommand SUBSCRIBERS = NodeCommand.of("CLIENT", "LIST", "TYPE", "pubsub");
+    private static final NodeCommand NORMAL_CLIENTS = NodeCommand.of("CLIENT", "LIST", "TYPE", "normal");
     private static final List<NodeCommand> QUESTIONS = List.of(
             SUBSCRIBERS,
             NodeCommand.of(Stream.concat(Stream.of("COMMAND", "INFO"), REQUIRED_COMMANDS.stream())
@@ -69,20 +70,39 @@ public final class SentinelTrials {
     public static CompletionStage<Optional<PromotionCheck>> ask(
             ClusterGateway gateway, NodeAddress server, List<String> rights) {
         return answers(gateway, server, QUESTIONS)
-                .thenCompose(replies -> {
-                    Set<String> missing = missing(replies.get(1));
-                    Matcher user = SENTINEL_USER.matcher(replies.get(0).text().orElse(""));
-                    if (!user.find()) {
-                        boolean isForbidden = replies.get(0) instanceof NodeReply.Error && !missing.contains("CLIENT");
-                        return CompletableFuture.completedStage(
-                                new PromotionCheck("", Set.of(), missing, false, isForbidden));
-                    }
-                    return denied(gateway, server, user.group(1), rights)
-                            .thenApply(denied -> new PromotionCheck(
-                                    user.group(1), denied.orElse(Set.of()), missing, false, denied.isEmpty()));
-                })
+                .thenCompose(replies -> sentinelUser(gateway, server, replies.get(0))
+                        .thenCompose(user -> {
+                            Set<String> missing = missing(replies.get(1));
+                            if (user.isEmpty()) {
+                                boolean isForbidden =
+                                        replies.get(0) instanceof NodeReply.Error && !missing.contains("CLIENT");
+                                return CompletableFuture.completedStage(
+                                        new PromotionCheck("", Set.of(), missing, false, isForbidden));
+                            }
+                            return denied(gateway, server, user.get(), rights)
+                                    .thenApply(denied -> new PromotionCheck(
+                                            user.get(), denied.orElse(Set.of()), missing, false, denied.isEmpty()));
+                        }))
                 .thenApply(Optional::of)
                 .exceptionally(silent -> Optional.empty());
+    }
+
+    /** A Sentinel whose user may not subscribe is only among the normal clients. That list can be long, so it is read only if no Sentinel subscribes. */
+    private static CompletionStage<Optional<String>> sentinelUser(
+            ClusterGateway gateway, NodeAddress server, NodeReply subscribers) {
+        Optional<String> user = sentinelUser(subscribers);
+        return user.isPresent() || subscribers instanceof NodeReply.Error
+                ? CompletableFuture.completedStage(user)
+                : answers(gateway, server, List.of(NORMAL_CLIENTS))
+                        .thenApply(clients -> sentinelUser(clients.getFirst()));
+    }
+
+    private static Optional<String> sentinelUser(NodeReply clients) {
+        return SENTINEL_USER
+                .matcher(clients.text().orElse(""))
+                .results()
+                .findFirst()
+                .map(found -> found.group(1));
     }
 
     /** Fails if a reply is missing, because that would read as "nothing is denied". */
@@ -133,11 +153,28 @@ public final class SentinelTrials {
                 return Optional.empty();
             }
             AclRules rules = AclRules.of(fields.get("commands").text().orElse(""));
-            return Optional.of(IntStream.range(0, rights.size())
+            Set<String> denied = IntStream.range(0, rights.size())
                     .filter(i -> isDenied(rights.get(i), descriptions.get(i), rules))
                     .mapToObj(rights::get)
-                    .collect(Collectors.toSet()));
+                    .collect(Collectors.toCollection(TreeSet::new));
+            // channels have rights since 6.2
+            if (rights.contains("subscribe")
+                    && fields.containsKey("channels")
+                    && excludesHello(fields.get("channels"))) {
+                denied.add(PromotionCheck.HELLO_CHANNEL);
+            }
+            return Optional.of(denied);
         });
+    }
+
+    /** Whether none of the channel patterns can match. A pattern is judged by its text up to the first wildcard. */
+    private static boolean excludesHello(NodeReply patterns) {
+        return patterns.items().stream()
+                .flatMap(pattern -> pattern.name().stream())
+                .map(pattern -> pattern.split("[*?\\[\\\\]", -1))
+                .noneMatch(parts -> parts.length > 1
+                        ? SentinelChannels.HELLO.startsWith(parts[0])
+                        : SentinelChannels.HELLO.equals(parts[0]));
     }
 
     /** @param description of the right's command by COMMAND INFO; nil if the server has no such command, which is no denial */
@@ -161,7 +198,10 @@ public final class SentinelTrials {
                         // an error is no verdict: the server has no such command
                         if (verdicts.get(i) instanceof NodeReply.Text verdict
                                 && !verdict.utf8().equals("OK")) {
-                            denied.add(rights.get(i));
+                            denied.add(
+                                    verdict.utf8().contains(SentinelChannels.HELLO)
+                                            ? PromotionCheck.HELLO_CHANNEL
+                                            : rights.get(i));
                         }
                     }
                     return denied;

@@ -118,6 +118,7 @@ final class AgreementStep implements Step {
 
     @Override
     public void run(StepIo io) {
+        Deadline deadline = io.deadline(TIMEOUT);
         if (context.plan().kind() == PlanKind.ADD_NODE
                 && context.throttle().pace().equals(OperationPace.CLASSROOM)) {
             io.waitUntil(GOSSIP_TIME, () -> {
@@ -127,7 +128,7 @@ final class AgreementStep implements Step {
                 return isKnown;
             });
         }
-        Deadline deadline = io.deadline(TIMEOUT);
+
         Deadline stable = io.deadline(mayBeBanned ? STABLE_FOR : Duration.ZERO);
         Duration pause = FIRST_PAUSE;
         while (true) {
@@ -148,10 +149,7 @@ final class AgreementStep implements Step {
                 throw new RefusedException(poll.missing().get());
             } else {
                 speedUp(poll, io.elapsed().toMillis());
-                deadline.retry(
-                        pause,
-                        Agreement.withTimeLeft(
-                                poll.missing().get(), io.elapsed().toSeconds()));
+                deadline.retry(pause, Agreement.withTimeLeft(poll.missing().get(), deadline.secondsLeft()));
                 pause = Collections.min(List.of(StepIo.POLL_INTERVAL, pause.multipliedBy(2)));
             }
         }
@@ -192,7 +190,7 @@ final class AgreementStep implements Step {
         lastMissing = missing.or(() -> lastMissing);
         io.progress().awaited = lastMissing
                 .filter(reason -> seconds >= (reason.what() == StepObstacle.NOT_ACCEPTED ? REFUSAL_SECONDS : 1))
-                .map(reason -> Agreement.withTimeLeft(reason, seconds));
+                .map(reason -> Agreement.withTimeLeft(reason, TIMEOUT.toSeconds() - seconds));
         return new Poll(views, agreement, missing);
     }
 

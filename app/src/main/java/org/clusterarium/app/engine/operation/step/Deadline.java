@@ -25,6 +25,10 @@ final class Deadline {
         end = io.elapsed().plus(timeout);
     }
 
+    long secondsLeft() {
+        return end.minus(io.elapsed()).toSeconds();
+    }
+
     boolean isOver() {
         return io.elapsed().compareTo(end) >= 0;
     }

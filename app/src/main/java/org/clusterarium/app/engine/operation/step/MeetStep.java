@@ -3,10 +3,12 @@ package org.clusterarium.app.engine.operation.step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Agreement;
+import org.clusterarium.model.operation.Handshakes;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -65,12 +67,19 @@ record MeetStep(PlanStep.Meet step) implements Step {
         Deadline deadline = io.deadline(AgreementStep.TIMEOUT);
         meet(io);
         Deadline nextMeet = io.deadline(MEET_INTERVAL);
-        for (Optional<Membership.GapKind> gapKind = findGap(io); gapKind.isPresent(); gapKind = findGap(io)) {
+        Handshakes handshakes = new Handshakes();
+        for (Optional<Membership.GapKind> gapKind = findGap(io, handshakes);
+                gapKind.isPresent();
+                gapKind = findGap(io, handshakes)) {
             long seconds = io.elapsed().toSeconds();
-            Reason gap = Agreement.reason(new Membership.Gap(step.node(), gapKind.get(), List.of(step.other())));
-            io.progress().awaited = seconds == 0 ? Optional.empty() : Optional.of(Agreement.withTimeLeft(gap, seconds));
+            Reason gap = handshakes
+                    .silentBusPort()
+                    .orElse(Agreement.reason(new Membership.Gap(step.node(), gapKind.get(), List.of(step.other()))));
+            io.progress().awaited =
+                    seconds == 0 ? Optional.empty() : Optional.of(Agreement.withTimeLeft(gap, deadline.secondsLeft()));
             boolean needsAnotherMeet = gapKind.get() == Membership.GapKind.UNLISTED && nextMeet.isOver();
-            deadline.retry(Reason.of(StepObstacle.NOT_MET, step.node(), step.other()));
+            deadline.retry(
+                    handshakes.silentBusPort().orElse(Reason.of(StepObstacle.NOT_MET, step.node(), step.other())));
             if (needsAnotherMeet) {
                 meet(io);
                 nextMeet.restart();
@@ -88,9 +97,16 @@ record MeetStep(PlanStep.Meet step) implements Step {
     }
 
     /** What is missing until both nodes list each other and are linked. A bus port may be blocked, or one node may ban the other for a minute. */
-    private Optional<Membership.GapKind> findGap(StepIo io) {
+    private Optional<Membership.GapKind> findGap(StepIo io, Handshakes handshakes) {
         List<NodeAddress> both =
                 List.of(io.context().addressOf(step.node()), io.context().addressOf(step.other()));
-        return Membership.of(io.views(both)).between(step.node(), step.other());
+        List<NodeView> views = io.views(both);
+        for (NodeView view : views) {
+            handshakes.observe(
+                    view,
+                    view.observer().equals(step.node()) ? step.other() : step.node(),
+                    io.elapsed().toMillis());
+        }
+        return Membership.of(views).between(step.node(), step.other());
     }
 }
