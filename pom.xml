@@ -61,7 +61,6 @@
     <slf4j.version>2.0.20</slf4j.version>
     <luaj.version>3.0.1</luaj.version>
     <sqlite.version>3.55.0.0</sqlite.version>
-    <sshd.version>2.21.0</sshd.version>
     <test.forks>2</test.forks>
     <!-- everywhere the same, and in src-test it begins with the longest, so that both processes end together -->
     <test.order>reversealphabetical</test.order>
@@ -219,19 +218,7 @@
         <artifactId>java-keyring</artifactId>
         <version>${java-keyring.version}</version>
       </dependency>
-      <!-- sshd-common and sshd-core share packages, which a module path forbids; this jar holds both -->
-      <dependency>
-        <groupId>org.apache.sshd</groupId>
-        <artifactId>sshd-osgi</artifactId>
-        <version>${sshd.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>org.slf4j</groupId>
-            <artifactId>jcl-over-slf4j</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <!-- Ed25519 for SSH: the usual keys of users and servers. Also the certificates of labs -->
+      <!-- The certificates of labs -->
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>

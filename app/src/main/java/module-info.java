@@ -18,7 +18,6 @@ module org.clusterarium.app {
     requires lettuce.core;
     requires msgpack.core;
     requires org.apache.commons.io;
-    requires org.apache.sshd.osgi;
     requires org.bouncycastle.provider;
     requires org.clusterarium.model;
     requires org.clusterarium.simulator;

@@ -36,6 +36,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
+import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.Secrets;
@@ -96,9 +97,9 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     public CompletionStage<Secrets> secretsOf(String name) {
         return keychain.thenApplyAsync(
                 store -> new Secrets(
-                        store.read(name, Keychain.Purpose.SERVERS),
-                        store.read(name, Keychain.Purpose.SSH),
-                        store.read(name, Keychain.Purpose.SENTINELS)),
+                        store.read(name, Secrets.Purpose.SERVERS),
+                        store.read(name, Secrets.Purpose.SSH),
+                        store.read(name, Secrets.Purpose.SENTINELS)),
                 threads);
     }
 
@@ -147,7 +148,15 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                 saved().stream().filter(one -> one.listing().connects()).toList();
         loadLastDay(wanted);
         awaitPaint.run();
-        wanted.forEach(one -> secretsOf(one.name()).thenAccept(secrets -> open(one, secrets, false, window::add)));
+        wanted.forEach(one -> secretsOf(one.name()).thenAccept(secrets -> openOrAsk(one, secrets, window::add)));
+    }
+
+    private void openOrAsk(ConnectionSettings settings, Secrets known, Consumer<Deployment> show) {
+        if (settings.login().lacksPassword(known)) {
+            window.onWindowThread(() -> window.passwordWanted().set(Optional.of(settings)));
+        } else {
+            open(settings, known, false, show);
+        }
     }
 
     /** Loads the last day of history. Done before connecting: many connections keep the processors busy for seconds, and a locked keychain delays them further. */
@@ -169,7 +178,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
 
     @Override
     public void open(ConnectionSettings settings, Secrets secrets, boolean save) {
-        open(settings, secrets, save, window::watch);
+        open(settings.with(new Login(settings.login().command(), secrets.purposes())), secrets, save, window::watch);
     }
 
     /** @param show called with the session on the thread of the window */
@@ -213,8 +222,11 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         HistorySource source = settings.listing().history();
         SshSettings ssh = source.ssh();
         boolean isSameServer = ssh.host().equals(settings.ssh().host())
-                && ssh.port() == settings.ssh().port()
-                && ssh.user().equals(settings.ssh().user());
+                && ssh.user().equals(settings.ssh().user())
+                && !settings.ssh().isProxy()
+                && (ssh.port() == settings.ssh().port()
+                        || (ssh.port() == SshSettings.CONFIGURED_PORT
+                                && settings.ssh().port() == SshSettings.DEFAULT_PORT));
         Tunnel tunnel = !ssh.enabled()
                 ? Tunnel.NONE
                 : isSameServer ? tunnel(settings, secrets) : new SshTunnel(ssh, access.secrets()::ssh);
@@ -249,14 +261,14 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         CompletionStage<Secrets> secrets = wanted.isSaved()
                 ? secretsOf(wanted.settings().name())
                 : CompletableFuture.completedStage(given.secrets());
-        secrets.thenAccept(known -> open(wanted.settings(), known, false));
+        secrets.thenAccept(known -> openOrAsk(wanted.settings(), known, window::watch));
     }
 
     private void storeSecrets(String name, Secrets secrets) {
         Keychain store = keychain.join();
-        secrets.servers().ifPresent(secret -> store.write(name, Keychain.Purpose.SERVERS, secret));
-        secrets.ssh().ifPresent(secret -> store.write(name, Keychain.Purpose.SSH, secret));
-        secrets.sentinels().ifPresent(secret -> store.write(name, Keychain.Purpose.SENTINELS, secret));
+        secrets.servers().ifPresent(secret -> store.write(name, Secrets.Purpose.SERVERS, secret));
+        secrets.ssh().ifPresent(secret -> store.write(name, Secrets.Purpose.SSH, secret));
+        secrets.sentinels().ifPresent(secret -> store.write(name, Secrets.Purpose.SENTINELS, secret));
     }
 
     private void saveFile() {
@@ -299,15 +311,16 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     }
 
     private static SecretSupplier servers(ConnectionSettings settings, Secrets secrets) {
-        return node -> NodeSecret.given(settings.user(), secrets.servers());
+        Optional<NodeSecret> login = NodeSecret.ofServers(settings, secrets.servers());
+        return node -> login;
     }
 
     private static Optional<NodeSecret> sentinels(ConnectionSettings settings, Secrets secrets) {
-        return NodeSecret.given(settings.sentinelUser(), secrets.sentinels());
+        return NodeSecret.ofSentinels(settings, secrets.sentinels());
     }
 
     private static Tunnel tunnel(ConnectionSettings settings, Secrets secrets) {
-        return settings.ssh().enabled() ? new SshTunnel(settings.ssh(), secrets::ssh) : Tunnel.NONE;
+        return SshTunnel.of(settings.ssh(), secrets::ssh);
     }
 
     @Override

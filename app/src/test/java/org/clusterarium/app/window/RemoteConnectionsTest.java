@@ -60,6 +60,32 @@ class RemoteConnectionsTest {
     }
 
     @Test
+    void aStartAsksForAPasswordThatIsNotInTheKeychain(@TempDir Path folder) {
+        Map<String, String> variables =
+                Map.of("CLUSTERARIUM_CONFIG_DIR", folder.toString(), "CLUSTERARIUM_STATE_DIR", folder.toString());
+        try (RedisProcess server = RedisProcess.start()) {
+            server.ask("ACL", "SETUSER", "ann", "on", ">sesame", "+@all");
+            try (RemoteConnections first = new RemoteConnections(window, new Properties(), variables)) {
+                first.open(
+                        ConnectionSettings.to("typed", List.of(server.address()))
+                                .withUser("ann"),
+                        Secrets.typed("sesame", ""),
+                        true);
+                Await.until("the server is shown", this::isShown);
+                // a new name drops the passwords, also on a computer that has a keychain
+                first.rename("typed", "shop");
+            }
+            try (RemoteConnections next = new RemoteConnections(window, new Properties(), variables)) {
+                next.reconnect(() -> {});
+                Await.until(
+                        "the window asks",
+                        () -> !isShown() && window.passwordWanted().get().isPresent());
+                assertThat(next.isOpen("shop")).isFalse();
+            }
+        }
+    }
+
+    @Test
     void sentinelsCanHaveAUserOfTheirOwn(@TempDir Path folder) {
         Map<String, String> variables =
                 Map.of("CLUSTERARIUM_CONFIG_DIR", folder.toString(), "CLUSTERARIUM_STATE_DIR", folder.toString());

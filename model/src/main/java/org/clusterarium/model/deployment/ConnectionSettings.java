@@ -3,6 +3,7 @@ package org.clusterarium.model.deployment;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
@@ -23,6 +24,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param suppression accepted risks and announced maintenance
  * @param listing group, and whether the program connects when it starts
  * @param sentinelUser for Sentinels that have a password of their own; empty for their default user
+ * @param login where its passwords come from
  */
 public record ConnectionSettings(
         String name,
@@ -35,7 +37,8 @@ public record ConnectionSettings(
         List<NodeAddress> lastKnown,
         AlarmSuppression suppression,
         Listing listing,
-        String sentinelUser) {
+        String sentinelUser,
+        Login login) {
     /** The most addresses that {@link #lastKnown} remembers. */
     public static final int LAST_KNOWN = 64;
 
@@ -54,7 +57,19 @@ public record ConnectionSettings(
             SshSettings ssh,
             AddressMap addressMap,
             List<NodeAddress> lastKnown) {
-        this(name, label, seeds, user, tls, ssh, addressMap, lastKnown, AlarmSuppression.NONE, Listing.DEFAULT, "");
+        this(
+                name,
+                label,
+                seeds,
+                user,
+                tls,
+                ssh,
+                addressMap,
+                lastKnown,
+                AlarmSuppression.NONE,
+                Listing.DEFAULT,
+                "",
+                Login.NONE);
     }
 
     /** A connection to these seeds without password, encryption or tunnel. */
@@ -72,32 +87,76 @@ public record ConnectionSettings(
 
     public ConnectionSettings withUser(String newUser) {
         return new ConnectionSettings(
-                name, label, seeds, newUser, tls, ssh, addressMap, lastKnown, suppression, listing, sentinelUser);
+                name,
+                label,
+                seeds,
+                newUser,
+                tls,
+                ssh,
+                addressMap,
+                lastKnown,
+                suppression,
+                listing,
+                sentinelUser,
+                login);
     }
 
     public ConnectionSettings withSentinelUser(String newUser) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing, newUser);
+                name, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing, newUser, login);
     }
 
     public ConnectionSettings withLabel(ConnectionLabel newLabel) {
         return new ConnectionSettings(
-                name, newLabel, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing, sentinelUser);
+                name,
+                newLabel,
+                seeds,
+                user,
+                tls,
+                ssh,
+                addressMap,
+                lastKnown,
+                suppression,
+                listing,
+                sentinelUser,
+                login);
     }
 
     public ConnectionSettings withTls(TlsSettings newTls) {
         return new ConnectionSettings(
-                name, label, seeds, user, newTls, ssh, addressMap, lastKnown, suppression, listing, sentinelUser);
+                name,
+                label,
+                seeds,
+                user,
+                newTls,
+                ssh,
+                addressMap,
+                lastKnown,
+                suppression,
+                listing,
+                sentinelUser,
+                login);
     }
 
     public ConnectionSettings withSsh(SshSettings newSsh) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, newSsh, addressMap, lastKnown, suppression, listing, sentinelUser);
+                name,
+                label,
+                seeds,
+                user,
+                tls,
+                newSsh,
+                addressMap,
+                lastKnown,
+                suppression,
+                listing,
+                sentinelUser,
+                login);
     }
 
     public ConnectionSettings withAddressMap(AddressMap newMap) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, ssh, newMap, lastKnown, suppression, listing, sentinelUser);
+                name, label, seeds, user, tls, ssh, newMap, lastKnown, suppression, listing, sentinelUser, login);
     }
 
     /** Returns a copy without these addresses. If no seed is left, the last known nodes become the seeds; without any, nothing changes. */
@@ -108,27 +167,126 @@ public record ConnectionSettings(
         return first.isEmpty()
                 ? this
                 : new ConnectionSettings(
-                        name, label, first, user, tls, ssh, addressMap, others, suppression, listing, sentinelUser);
+                        name,
+                        label,
+                        first,
+                        user,
+                        tls,
+                        ssh,
+                        addressMap,
+                        others,
+                        suppression,
+                        listing,
+                        sentinelUser,
+                        login);
     }
 
     public ConnectionSettings withLastKnown(List<NodeAddress> newLastKnown) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, ssh, addressMap, newLastKnown, suppression, listing, sentinelUser);
+                name,
+                label,
+                seeds,
+                user,
+                tls,
+                ssh,
+                addressMap,
+                newLastKnown,
+                suppression,
+                listing,
+                sentinelUser,
+                login);
     }
 
     public ConnectionSettings withSuppression(AlarmSuppression newSuppression) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, ssh, addressMap, lastKnown, newSuppression, listing, sentinelUser);
+                name,
+                label,
+                seeds,
+                user,
+                tls,
+                ssh,
+                addressMap,
+                lastKnown,
+                newSuppression,
+                listing,
+                sentinelUser,
+                login);
     }
 
     public ConnectionSettings with(Listing newListing) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, newListing, sentinelUser);
+                name,
+                label,
+                seeds,
+                user,
+                tls,
+                ssh,
+                addressMap,
+                lastKnown,
+                suppression,
+                newListing,
+                sentinelUser,
+                login);
     }
 
     public ConnectionSettings withName(String newName) {
         return new ConnectionSettings(
-                newName, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing, sentinelUser);
+                newName,
+                label,
+                seeds,
+                user,
+                tls,
+                ssh,
+                addressMap,
+                lastKnown,
+                suppression,
+                listing,
+                sentinelUser,
+                login);
+    }
+
+    public ConnectionSettings with(Login newLogin) {
+        return new ConnectionSettings(
+                name,
+                label,
+                seeds,
+                user,
+                tls,
+                ssh,
+                addressMap,
+                lastKnown,
+                suppression,
+                listing,
+                sentinelUser,
+                newLogin);
+    }
+
+    /**
+     * Where the passwords of a connection come from.
+     *
+     * @param command a shell command that prints the password of the servers; empty for none
+     * @param passwords those with which the connection was saved. It does not log in without them
+     */
+    public record Login(String command, Set<Secrets.Purpose> passwords) {
+        public static final Login NONE = new Login("", Set.of());
+
+        public Login {
+            passwords = Set.copyOf(passwords);
+        }
+
+        public Login withCommand(String newCommand) {
+            return new Login(newCommand, passwords);
+        }
+
+        /** Whether this password must be typed, or be in the keychain. */
+        public boolean needs(Secrets.Purpose purpose) {
+            return passwords.contains(purpose) && (purpose != Secrets.Purpose.SERVERS || command.isEmpty());
+        }
+
+        public boolean lacksPassword(Secrets known) {
+            return passwords.stream()
+                    .anyMatch(purpose -> needs(purpose) && !known.purposes().contains(purpose));
+        }
     }
 
     /** What a deployment is for. PROD asks for a typed confirmation before anything may be changed. */
@@ -172,16 +330,57 @@ public record ConnectionSettings(
     }
 
     /**
-     * An SSH server through which every node is reached.
+     * An SSH server or SOCKS5 proxy through which every node is reached.
      *
-     * @param host name or IP text; empty for no tunnel
-     * @param port 1 … 65535
-     * @param keyFile private key file; empty to log in with a password
-     * @param knownHostsFile whose keys are accepted; empty for {@code ~/.ssh/known_hosts}
+     * @param host name, IP text, or an alias of {@code ~/.ssh/config}; empty for no tunnel
+     * @param port 1 … 65535, or {@link #CONFIGURED_PORT}
+     * @param user empty for the one that ssh chooses
+     * @param keyFile private key file; empty for the user's usual keys, or a password
+     * @param knownHostsFile whose keys are accepted; empty for the user's usual files
+     * @param isProxy whether the host is a SOCKS5 proxy
      */
-    public record SshSettings(String host, int port, String user, String keyFile, String knownHostsFile) {
+    public record SshSettings(
+            String host, int port, String user, String keyFile, String knownHostsFile, boolean isProxy) {
         public static final int DEFAULT_PORT = 22;
+        /** Leaves the port to the configuration of ssh. */
+        public static final int CONFIGURED_PORT = 0;
+
         public static final SshSettings NONE = new SshSettings("", DEFAULT_PORT, "", "", "");
+
+        private static final int MAX_PORT = 65_535;
+        /** A leading hyphen would make it an option of ssh. */
+        private static final Pattern SERVER = Pattern.compile(
+                "(?:([^\\s:/]+)@)?(?:\\[([0-9a-fA-F:.]+)\\]|([^\\s@:/\\[\\-][^\\s@:/\\[]*))(?::([1-9]\\d{0,4}))?");
+
+        public SshSettings(String host, int port, String user, String keyFile, String knownHostsFile) {
+            this(host, port, user, keyFile, knownHostsFile, false);
+        }
+
+        /** Reads {@code [USER@]HOST[:PORT]}; empty if the text has another form. */
+        public static Optional<SshSettings> parse(String text, String keyFile) {
+            Matcher parts = SERVER.matcher(text);
+            if (!parts.matches()) {
+                return Optional.empty();
+            }
+            int port = parts.group(4) == null ? CONFIGURED_PORT : Integer.parseInt(parts.group(4));
+            String host = parts.group(2) == null ? parts.group(3) : parts.group(2);
+            String user = parts.group(1) == null ? "" : parts.group(1);
+            return port > MAX_PORT ? Optional.empty() : Optional.of(new SshSettings(host, port, user, keyFile, ""));
+        }
+
+        /** Reads the {@code HOST:PORT} of a SOCKS5 proxy, also behind {@code socks5://}; empty if the text has another form. */
+        public static Optional<SshSettings> parseProxy(String text) {
+            return parse(text.replaceFirst("^socks5h?://", ""), "")
+                    .filter(read -> read.user.isEmpty() && read.port != CONFIGURED_PORT)
+                    .map(read -> new SshSettings(read.host, read.port, "", "", "", true));
+        }
+
+        /** The text that {@link #parse} reads; empty for no tunnel. */
+        public String server() {
+            String address =
+                    (host.contains(":") ? "[" + host + "]" : host) + (port == CONFIGURED_PORT ? "" : ":" + port);
+            return enabled() ? (user.isEmpty() ? "" : user + "@") + address : "";
+        }
 
         public boolean enabled() {
             return !host.isEmpty();
@@ -249,21 +448,18 @@ public record ConnectionSettings(
      * Where the history of a deployment is read.
      *
      * @param text as the user wrote it: empty for the file on this computer, {@code http(s)://HOST:PORT} for a collector or Prometheus, or
-     *     {@code ssh://USER@HOST[:PORT][/COLLECTOR_PORT]} for a collector on another computer
+     *     {@code ssh://[USER@]HOST[:PORT][/COLLECTOR_PORT]} for a collector on another computer
      */
     public record HistorySource(String text) {
         public static final HistorySource LOCAL = new HistorySource("");
 
         private static final String HOST = "(\\[[0-9a-fA-F:]+]|[\\w.-]+)";
-        private static final Pattern SSH =
-                Pattern.compile("ssh://([^@\\s:/]+)@" + HOST + "(?::(\\d{1,5}))?(?:/(\\d{1,5})?)?");
+        private static final Pattern SSH = Pattern.compile("ssh://([^/]+)(?:/(\\d{1,5})?)?");
         private static final Pattern HTTP = Pattern.compile("https?://" + HOST + "(:\\d{1,5})?(/[\\w./-]*)?");
 
         /** Whether the text is empty, or has one of the forms above. None of them has room for a password. */
         public boolean isValid() {
-            return isLocal()
-                    || SSH.matcher(text).matches()
-                    || HTTP.matcher(text).matches();
+            return isLocal() || ssh().enabled() || HTTP.matcher(text).matches();
         }
 
         public boolean isLocal() {
@@ -273,18 +469,14 @@ public record ConnectionSettings(
         /** The SSH server on which the collector runs; not enabled for other sources. It is used with the user's usual keys. */
         public SshSettings ssh() {
             Matcher ssh = SSH.matcher(text);
-            if (!ssh.matches()) {
-                return SshSettings.NONE;
-            }
-            int port = ssh.group(3) == null ? SshSettings.DEFAULT_PORT : Integer.parseInt(ssh.group(3));
-            return new SshSettings(ssh.group(2).replaceAll("[\\[\\]]", ""), port, ssh.group(1), "", "");
+            return ssh.matches() ? SshSettings.parse(ssh.group(1), "").orElse(SshSettings.NONE) : SshSettings.NONE;
         }
 
         /** The collector's port on the SSH server; empty for the default. */
         public OptionalInt collectorPort() {
             Matcher ssh = SSH.matcher(text);
-            return ssh.matches() && ssh.group(4) != null
-                    ? OptionalInt.of(Integer.parseInt(ssh.group(4)))
+            return ssh.matches() && ssh.group(2) != null
+                    ? OptionalInt.of(Integer.parseInt(ssh.group(2)))
                     : OptionalInt.empty();
         }
 

@@ -1,6 +1,8 @@
 package org.clusterarium.model.deployment;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** The passwords for a connection, typed by the user or read from the system's keychain. {@code toString} does not reveal them. */
 public final class Secrets {
@@ -9,6 +11,13 @@ public final class Secrets {
     private final Optional<char[]> servers;
     private final Optional<char[]> ssh;
     private final Optional<char[]> sentinels;
+
+    /** What a password is used for. */
+    public enum Purpose {
+        SERVERS,
+        SSH,
+        SENTINELS
+    }
 
     /**
      * @param servers password of the ACL user
@@ -45,6 +54,15 @@ public final class Secrets {
 
     public Optional<char[]> sentinels() {
         return sentinels.map(char[]::clone);
+    }
+
+    /** The passwords that are there. */
+    public Set<Purpose> purposes() {
+        Set<Purpose> purposes = new HashSet<>();
+        servers.ifPresent(any -> purposes.add(Purpose.SERVERS));
+        ssh.ifPresent(any -> purposes.add(Purpose.SSH));
+        sentinels.ifPresent(any -> purposes.add(Purpose.SENTINELS));
+        return purposes;
     }
 
     @Override

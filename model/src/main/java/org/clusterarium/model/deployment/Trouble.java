@@ -59,12 +59,14 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         SSH_KEY_FILE,
         SSH_LOGIN,
         SSH_FAILED,
-        /** The tunnel works, but the SSH server cannot connect to the node. */
+        /** The tunnel works, but the SSH server or SOCKS5 proxy cannot resolve the name of the node, or connect to it. */
         SSH_NO_CONNECTION,
         PASSWORD_NEEDED,
         WRONG_PASSWORD,
         /** A password was given, but the server has none. */
         PASSWORD_NOT_WANTED,
+        /** The command that prints the password has failed. */
+        PASSWORD_COMMAND,
         NO_PERMISSION,
         /** The server reports how many keys it has, but not in which slots. */
         KEYS_UNCOUNTED,
@@ -102,6 +104,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
             return switch (this) {
                 case TLS_UNTRUSTED, TLS_WRONG_NAME, TLS_EXPIRED, TLS_CLIENT_CERTIFICATE, TLS_FILE -> true;
                 case SSH_HOST_UNKNOWN, SSH_HOST_CHANGED, SSH_HOST_REVOKED, SSH_KEY_FILE, SSH_LOGIN, SSH_FAILED -> true;
+                case PASSWORD_COMMAND -> true;
                 default -> isLoginFailure();
             };
         }

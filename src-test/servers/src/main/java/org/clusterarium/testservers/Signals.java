@@ -12,7 +12,11 @@ public final class Signals {
 
     /** SIGSTOP: the process hangs, and its connections stay. */
     public static void suspend(Process process) {
-        send("-STOP", List.of(process));
+        suspend(List.of(process.toHandle()));
+    }
+
+    static void suspend(List<ProcessHandle> processes) {
+        send("-STOP", processes);
     }
 
     /** SIGCONT. */
@@ -22,15 +26,15 @@ public final class Signals {
 
     /** SIGABRT: a server writes its bug report, and ends. */
     static void abort(Process process) {
-        send("-ABRT", List.of(process));
+        send("-ABRT", List.of(process.toHandle()));
     }
 
     /** SIGCONT to all at once. */
     static void proceed(List<Process> processes) {
-        send("-CONT", processes);
+        send("-CONT", processes.stream().map(Process::toHandle).toList());
     }
 
-    private static void send(String signal, List<Process> processes) {
+    private static void send(String signal, List<ProcessHandle> processes) {
         String pids = processes.stream().map(process -> " " + process.pid()).collect(Collectors.joining());
         try {
             Process kill = new ProcessBuilder("sh", "-c", "kill " + signal + pids)

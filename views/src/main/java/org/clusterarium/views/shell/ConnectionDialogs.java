@@ -51,7 +51,16 @@ final class ConnectionDialogs extends StackPane {
                 .problem()
                 .subscribe(this::showProblem)
                 .and(modeSwitch.asking().subscribe(asked -> asked.ifPresent(any -> askForName())));
-        subscription = problems.and(window.connections().subscribe(this::offer));
+        subscription = problems.and(window.connections().subscribe(this::offer))
+                .and(window.passwordWanted().subscribe(wanted -> wanted.ifPresent(this::askUnlessOpen)));
+    }
+
+    /** Other connections that lack a password stay in the list of all deployments, and ask when the user opens them. */
+    private void askUnlessOpen(ConnectionSettings settings) {
+        window.passwordWanted().set(Optional.empty());
+        if (!isOpen()) {
+            openSaved(settings);
+        }
     }
 
     void dispose() {

@@ -14,6 +14,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.SlotSet;
@@ -69,6 +70,8 @@ public final class WindowViewModel {
             new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<Connections>> connections = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<ProgramActions>> program = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<ConnectionSettings>> passwordWanted =
+            new SimpleObjectProperty<>(Optional.empty());
     private final FleetViewModel fleet = new FleetViewModel(deployments, connections::get);
     private final OperationsViewModel operations;
     private final HealthViewModel health;
@@ -368,6 +371,11 @@ public final class WindowViewModel {
     /** What can be done with the program itself; set by the application, empty while it offers nothing. */
     public ObjectProperty<Optional<ProgramActions>> program() {
         return program;
+    }
+
+    /** A saved connection that cannot open without its password; set by the application, and emptied when the dialog asks. */
+    public ObjectProperty<Optional<ConnectionSettings>> passwordWanted() {
+        return passwordWanted;
     }
 
     /** The service that connects to the user's own servers; set by the application, empty while unavailable. */

@@ -55,6 +55,13 @@ public abstract class ServerCommand extends BaseCommand {
     private Optional<Path> passwordFile = Optional.empty();
 
     @Option(
+            names = "--pass-command",
+            paramLabel = "COMMAND",
+            defaultValue = "",
+            description = "Shell command that prints the password or token. It runs again for a new login.")
+    private String passwordCommand = "";
+
+    @Option(
             names = "--sentinel-user",
             paramLabel = "NAME",
             defaultValue = "",
@@ -109,13 +116,20 @@ public abstract class ServerCommand extends BaseCommand {
 
     @Option(
             names = "--ssh",
-            paramLabel = "USER@HOST[:PORT]",
+            paramLabel = "[USER@]HOST[:PORT]",
             defaultValue = "",
-            description = "Connect through this SSH server. It must be in known_hosts.")
+            description = "Connect through this SSH server, or alias of ~/.ssh/config. It must be in known_hosts.")
     private String ssh = "";
 
     @Option(names = "--ssh-key", paramLabel = "FILE", defaultValue = "", description = "Private key for --ssh.")
     private String sshKey = "";
+
+    @Option(
+            names = "--socks5",
+            paramLabel = "HOST:PORT",
+            defaultValue = "",
+            description = "Connect through this SOCKS5 proxy.")
+    private String proxy = "";
 
     @Option(
             names = "--address-map",
@@ -216,7 +230,14 @@ public abstract class ServerCommand extends BaseCommand {
 
     /** Returns the request for a saved connection, with the password options of this command. */
     protected final ConnectionRequest withPasswordOptions(ConnectionRequest saved) {
-        return saved.as(saved.settings().user(), passwordFile, ask);
+        return saved.as(saved.settings().user(), passwordFile, ask).withPasswordCommand(passwordCommand());
+    }
+
+    private String passwordCommand() {
+        if (!passwordCommand.isEmpty() && (ask || passwordFile.isPresent())) {
+            throw usageError("Use only one of --pass-command, --pass-file and --askpass.");
+        }
+        return passwordCommand;
     }
 
     private ConnectionRequest parse(List<String> texts) {
@@ -246,17 +267,29 @@ public abstract class ServerCommand extends BaseCommand {
                 seeds,
                 user.isEmpty() ? parsed.user() : user,
                 tls(parsed.encrypted()),
-                ssh.isEmpty() ? SshSettings.NONE : ssh("--ssh", ssh),
+                tunnel(),
                 map(),
                 List.of());
         return new ConnectionRequest(
-                Optional.ofNullable(saved),
-                settings,
-                seeds,
-                passwordFile,
-                ask,
-                Optional.empty(),
-                new ConnectionRequest.SentinelLogin(sentinelUser, sentinelPasswordFile));
+                        Optional.ofNullable(saved),
+                        settings,
+                        seeds,
+                        passwordFile,
+                        ask,
+                        Optional.empty(),
+                        new ConnectionRequest.SentinelLogin(sentinelUser, sentinelPasswordFile))
+                .withPasswordCommand(passwordCommand());
+    }
+
+    private SshSettings tunnel() {
+        if (proxy.isEmpty()) {
+            return ssh.isEmpty() ? SshSettings.NONE : ssh("--ssh", ssh);
+        } else if (!ssh.isEmpty()) {
+            throw usageError(
+                    "Use either --ssh or --socks5. To reach the SSH server through a proxy, set its ProxyCommand in ~/.ssh/config.");
+        }
+        return SshSettings.parseProxy(proxy)
+                .orElseThrow(() -> usageError("--socks5 needs HOST:PORT, without a user or password."));
     }
 
     /** Any word could be a host name. Beside a full address, one without a port is a surplus argument, and must not get the password. */
@@ -347,18 +380,11 @@ public abstract class ServerCommand extends BaseCommand {
      * Parses the address of an SSH server.
      *
      * @param where the place where it was typed, for the error message
-     * @param login USER@HOST[:PORT]
+     * @param login [USER@]HOST[:PORT]
      */
     protected final SshSettings ssh(String where, String login) {
-        int at = login.lastIndexOf('@');
-        if (at < 1) {
-            throw usageError(where + " needs USER@HOST: " + login);
-        }
-        boolean hasPort = login.indexOf(':', at) >= 0;
-        NodeAddress server = SeedText.parse(login.substring(at + 1) + (hasPort ? "" : ":" + SshSettings.DEFAULT_PORT))
-                .seeds()
-                .get(0);
-        return new SshSettings(server.host(), server.port(), login.substring(0, at), sshKey, "");
+        return SshSettings.parse(login, sshKey)
+                .orElseThrow(() -> usageError(where + " needs [USER@]HOST[:PORT], without a password."));
     }
 
     private AddressMap map() {

@@ -164,8 +164,8 @@ public final class KeysReportCommand extends ServerCommand {
             ssh.copy(file.path(), sink);
         } catch (TroubleException e) {
             SshSettings host = file.host().orElseThrow();
-            Trouble trouble =
-                    new Trouble(NodeAddress.of(host.host(), host.port()), e.kind(), String.valueOf(e.getMessage()), 0);
+            Trouble trouble = new Trouble(
+                    NodeAddress.of(host.host(), SshSettings.DEFAULT_PORT), e.kind(), String.valueOf(e.getMessage()), 0);
             throw new IOException(new TroubleWords(Locale.ENGLISH).full(trouble), e);
         }
     }

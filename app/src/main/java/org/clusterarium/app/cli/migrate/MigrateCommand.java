@@ -205,8 +205,7 @@ public final class MigrateCommand extends ServerCommand {
                 || sourceLogin.passwordFile().isPresent()
                 || sourceLogin.ask()
                 || environment.hasOtherPassword();
-        boolean usesTargetLogin =
-                !hasOwnLogin && Environment.keptPassword(namedSource).isEmpty() && needsLogin(namedSource);
+        boolean usesTargetLogin = !hasOwnLogin && !environment.hasKeptPassword(namedSource) && needsLogin(namedSource);
         ConnectionRequest from = usesTargetLogin
                 ? namedSource
                 : namedSource.as(

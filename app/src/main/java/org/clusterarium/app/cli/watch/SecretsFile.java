@@ -19,6 +19,7 @@ import org.clusterarium.model.text.ShellText;
  */
 final class SecretsFile {
     static final String SERVERS = "password";
+    static final String COMMAND = "password-command";
     static final String SENTINELS = "sentinel-password";
     static final String SSH = "ssh-password";
     static final String WEBHOOK = "webhook";
@@ -27,7 +28,7 @@ final class SecretsFile {
     private static final String CREDENTIALS = "CREDENTIALS_DIRECTORY";
 
     private static final Pattern LINE = Pattern.compile(
-            "((?:[^=]+\\.)?(?:" + String.join("|", SERVERS, SENTINELS, SSH) + ")|" + WEBHOOK + ")=(.*)");
+            "((?:[^=]+\\.)?(?:" + String.join("|", SERVERS, COMMAND, SENTINELS, SSH) + ")|" + WEBHOOK + ")=(.*)");
 
     private final Map<String, String> values;
 
@@ -55,7 +56,7 @@ final class SecretsFile {
                 } else if (!lines.get(i).isBlank() && !lines.get(i).startsWith("#")) {
                     throw new IOException(
                             "Line " + (i + 1) + " of " + file.get()
-                                    + " must begin with password=, NAME.password=, sentinel-password=, ssh-password= or webhook=.");
+                                    + " must begin with password=, NAME.password=, password-command=, sentinel-password=, ssh-password= or webhook=.");
                 }
             }
         }
@@ -87,6 +88,15 @@ final class SecretsFile {
         return Optional.ofNullable(values.getOrDefault(deployment + "." + key, values.get(key)))
                 .filter(value -> !value.isEmpty())
                 .map(String::toCharArray);
+    }
+
+    /** Returns the command that prints the deployment's password; empty for none. The deployment's own lines come first, then its settings, then the lines for all. */
+    String passwordCommand(String deployment, String ofSettings) {
+        if (values.containsKey(deployment + "." + SERVERS)) {
+            return "";
+        }
+        return values.getOrDefault(
+                deployment + "." + COMMAND, ofSettings.isEmpty() ? values.getOrDefault(COMMAND, "") : ofSettings);
     }
 
     Optional<String> webhook() {

@@ -272,19 +272,20 @@ public final class WatchCommand extends ServerCommand {
                 SecretsFile.requirePrivate(file.get(), environment.variables());
             }
         }
-        ConnectionSettings settings = withMembers(environment.settings(request), history);
-        String name = settings.name();
-        Optional<NodeSecret> servers =
-                secrets.of(name, SecretsFile.SERVERS).map(password -> NodeSecret.of(settings.user(), password));
+        ConnectionSettings given = withMembers(environment.settings(request), history);
+        String name = given.name();
+        String passwordCommand = secrets.passwordCommand(name, given.login().command());
+        ConnectionSettings settings = given.with(given.login().withCommand(passwordCommand));
+        Optional<NodeSecret> servers = secrets.of(name, SecretsFile.SERVERS)
+                .flatMap(password -> NodeSecret.ofServers(settings, Optional.of(password)));
         Optional<NodeSecret> sentinels = secrets.of(name, SecretsFile.SENTINELS)
                 .map(password -> NodeSecret.of(environment.sentinelUser(request), password));
-        Optional<char[]> ssh =
-                secrets.of(name, SecretsFile.SSH).filter(given -> settings.ssh().enabled());
+        Optional<char[]> ssh = secrets.of(name, SecretsFile.SSH);
         RemoteSession session = Sessions.watch(
                 settings,
                 servers.isPresent() ? node -> servers : environment.secrets(request, settings),
                 sentinels.isPresent() ? sentinels : environment.sentinelSecret(request),
-                ssh.isPresent() ? new SshTunnel(settings.ssh(), () -> ssh) : environment.tunnel(settings),
+                ssh.isPresent() ? SshTunnel.of(settings.ssh(), () -> ssh) : environment.tunnel(settings),
                 environment.audit(settings),
                 Optional.of(place -> OperationService.on(place, environment.journals())));
         session.throttleWhileHidden();

@@ -216,7 +216,7 @@ final class MemberTrust {
             Optional<NodeSecret> secret = secretFor(node);
             return secret.isEmpty()
                     ? CompletableFuture.completedStage(secret)
-                    : trust.confirmed(node).thenApply(confirmed -> secret);
+                    : trust.confirmed(node).thenCompose(confirmed -> NodeSecret.forLogin(secret));
         }
 
         /**

@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.connect;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,14 +9,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.model.text.OperatingSystem;
+import org.clusterarium.model.text.PlainText;
 
 /** Starts programs of the system. Texts of servers only reach them as arguments, variables or input, never as part of a script. */
 public final class SystemCommands {
     private static final int TIMEOUT_SECONDS = 30;
+    private static final int REST_SECONDS = 5;
+    private static final int MAX_OUTPUT = 64 << 10;
     private static final OperatingSystem SYSTEM = OperatingSystem.of(System.getProperties());
     /** A path that no shell expands. Windows would add a missing suffix by itself. */
     private static final Pattern SCRIPT = Pattern.compile(
@@ -66,13 +71,50 @@ public final class SystemCommands {
      */
     public static void inShell(String line, Map<String, String> variables, String input)
             throws IOException, InterruptedException {
+        run(shell(line), variables, input);
+    }
+
+    /**
+     * Runs a command line in the system's shell, and returns its output.
+     *
+     * @throws IOException as {@link #inShell} does; the message has its error output, and nothing of its output
+     */
+    static String outputOf(String line) throws IOException, InterruptedException {
+        Process process = start(builder(shell(line), Map.of()));
+        process.getOutputStream().close();
+        CompletableFuture<String> output = read(process.getInputStream());
+        CompletableFuture<String> errors = read(process.getErrorStream());
+        try {
+            await(process, "the command");
+        } catch (IOException failed) {
+            String said = PlainText.line(rest(errors).strip().replaceAll("\\s+", " "));
+            throw new IOException(failed.getMessage() + (said.isEmpty() ? "" : ": " + said));
+        }
+        return rest(output);
+    }
+
+    private static CompletableFuture<String> read(InputStream stream) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try (stream) {
+                        return new String(stream.readNBytes(MAX_OUTPUT), StandardCharsets.UTF_8);
+                    } catch (IOException closed) {
+                        return "";
+                    }
+                },
+                task -> Thread.ofPlatform().daemon().start(task));
+    }
+
+    /** Does not wait for a program that the command has left in the background. */
+    private static String rest(CompletableFuture<String> text) {
+        return text.completeOnTimeout("", REST_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    private static List<String> shell(String line) {
         // cmd removes the first and the last quotation mark, which must not be those of the user
-        run(
-                SYSTEM == OperatingSystem.WINDOWS
-                        ? List.of("cmd", "/s", "/c", '"' + line + '"')
-                        : List.of("/bin/sh", "-c", line),
-                variables,
-                input);
+        return SYSTEM == OperatingSystem.WINDOWS
+                ? List.of("cmd", "/s", "/c", '"' + line + '"')
+                : List.of("/bin/sh", "-c", line);
     }
 
     /** The first word of a command line, if it is the path of a file that does not exist or cannot be run. Other mistakes show only when the shell runs the line. */
@@ -93,19 +135,27 @@ public final class SystemCommands {
 
     private static void run(List<String> command, Map<String, String> variables, String input)
             throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command)
+        Process process = start(builder(command, variables)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
+                .redirectError(ProcessBuilder.Redirect.INHERIT));
+        Thread.startVirtualThread(() -> feed(process, input));
+        await(process, command.getFirst());
+    }
+
+    static ProcessBuilder builder(List<String> command, Map<String, String> variables) {
+        ProcessBuilder builder = new ProcessBuilder(command);
         // the command must not see the passwords of the servers
         builder.environment().keySet().removeIf(name -> name.matches("(REDISCLI|CLUSTERARIUM).*_(AUTH|PASSWORD)"));
         builder.environment().putAll(variables);
-        Process process = start(builder);
-        Thread.startVirtualThread(() -> feed(process, input));
+        return builder;
+    }
+
+    private static void await(Process process, String name) throws IOException, InterruptedException {
         try {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(command.getFirst() + " did not end within " + TIMEOUT_SECONDS + " s");
+                throw new IOException(name + " did not end within " + TIMEOUT_SECONDS + " s");
             } else if (process.exitValue() != 0) {
-                throw new IOException(command.getFirst() + " ended with exit code " + process.exitValue());
+                throw new IOException(name + " ended with exit code " + process.exitValue());
             }
         } finally {
             if (process.isAlive()) {
@@ -115,7 +165,7 @@ public final class SystemCommands {
         }
     }
 
-    private static Process start(ProcessBuilder builder) throws IOException {
+    static Process start(ProcessBuilder builder) throws IOException {
         try {
             return builder.start();
         } catch (IOException e) {

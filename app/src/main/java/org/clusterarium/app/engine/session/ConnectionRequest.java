@@ -70,6 +70,17 @@ public record ConnectionRequest(
         return new ConnectionRequest(saved, changed, seeds, file, asks, other, sentinels);
     }
 
+    public ConnectionRequest withPasswordCommand(String command) {
+        return new ConnectionRequest(
+                saved,
+                settings.with(settings.login().withCommand(command)),
+                seeds,
+                passwordFile,
+                ask,
+                other,
+                sentinels);
+    }
+
     public ConnectionRequest with(OtherServer server) {
         return new ConnectionRequest(saved, settings, seeds, passwordFile, ask, Optional.of(server), sentinels);
     }

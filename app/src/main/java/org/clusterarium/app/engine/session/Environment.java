@@ -27,6 +27,7 @@ import org.clusterarium.app.engine.storage.SettingsFile;
 import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.Secrets;
@@ -90,7 +91,15 @@ public record Environment(
                 saved.lastKnown(),
                 saved.suppression(),
                 saved.listing(),
-                saved.sentinelUser());
+                saved.sentinelUser(),
+                login(saved, given));
+    }
+
+    /** What was saved about the password holds only for the saved user. */
+    private static Login login(ConnectionSettings saved, ConnectionSettings given) {
+        String command = given.login().command();
+        return (given.user().isEmpty() ? saved.login() : Login.NONE)
+                .withCommand(command.isEmpty() ? saved.login().command() : command);
     }
 
     /** The host of a server, as the unit that fails together. The hosts of a lab may share an IP address. */
@@ -136,9 +145,13 @@ public record Environment(
         return new ProductionGuard(settings, request.seeds().isEmpty() ? List.of() : saved(), confirmation);
     }
 
-    /** The password from file, terminal, environment or keychain, in this order; none if there is none. */
+    /** The password from file, terminal, command, environment or keychain, in this order; none if there is none. */
     public SecretSupplier secrets(ConnectionRequest request, ConnectionSettings settings) throws IOException {
-        Optional<NodeSecret> own = NodeSecret.given(settings.user(), password(request));
+        boolean isGiven = request.passwordFile().isPresent() || request.ask();
+        Optional<NodeSecret> own = isGiven
+                ? NodeSecret.given(settings.user(), password(request))
+                : NodeSecret.ofServers(
+                        settings, settings.login().command().isEmpty() ? password(request) : Optional.empty());
         Optional<String> address =
                 request.other().flatMap(ConnectionRequest.OtherServer::address).map(NodeAddress::hostAndPort);
         if (address.isEmpty()) {
@@ -170,11 +183,11 @@ public record Environment(
 
     /** The login of Sentinels that have one of their own; empty if none was given. */
     public Optional<NodeSecret> sentinelSecret(ConnectionRequest request) throws IOException {
-        return NodeSecret.given(
-                sentinelUser(request),
+        return NodeSecret.ofSentinels(
+                settings(request).withSentinelUser(sentinelUser(request)),
                 givenPassword(request.sentinels().passwordFile(), false, SENTINEL_PASSWORD_VARIABLE)
                         .or(() -> request.saved()
-                                .flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SENTINELS))));
+                                .flatMap(name -> Keychain.open().read(name, Secrets.Purpose.SENTINELS))));
     }
 
     /** The user of Sentinels that the request names, or else that of its saved connection; empty for their default user. */
@@ -189,9 +202,17 @@ public record Environment(
                 .or(() -> keptPassword(request));
     }
 
+    /** Whether the request names a saved connection that has a password command, or a password in the keychain. */
+    public boolean hasKeptPassword(ConnectionRequest request) {
+        return saved().stream()
+                        .anyMatch(one -> request.saved().equals(Optional.of(one.name()))
+                                && !one.login().command().isEmpty())
+                || keptPassword(request).isPresent();
+    }
+
     /** The password of a saved connection; empty if the request names none, or the keychain has none. */
-    public static Optional<char[]> keptPassword(ConnectionRequest request) {
-        return request.saved().flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SERVERS));
+    private static Optional<char[]> keptPassword(ConnectionRequest request) {
+        return request.saved().flatMap(name -> Keychain.open().read(name, Secrets.Purpose.SERVERS));
     }
 
     /** The passwords from the environment variables. */
@@ -225,14 +246,16 @@ public record Environment(
         if (border.isPresent()) {
             return border.get().tunnel();
         }
-        return settings.ssh().enabled() ? ssh(settings.ssh(), settings.name()) : Tunnel.NONE;
+        return SshTunnel.of(settings.ssh(), () -> sshPassword(settings.name()));
     }
 
     /** @param name of the connection whose password may be in the keychain */
     public SshTunnel ssh(SshSettings server, String name) {
-        return new SshTunnel(
-                server,
-                () -> variable(SSH_PASSWORD_VARIABLE).or(() -> Keychain.open().read(name, Keychain.Purpose.SSH)));
+        return new SshTunnel(server, () -> sshPassword(name));
+    }
+
+    private Optional<char[]> sshPassword(String name) {
+        return variable(SSH_PASSWORD_VARIABLE).or(() -> Keychain.open().read(name, Secrets.Purpose.SSH));
     }
 
     /** The path of {@code settings.json}; the file need not exist. */

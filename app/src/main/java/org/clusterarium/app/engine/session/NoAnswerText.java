@@ -39,15 +39,15 @@ record NoAnswerText(
             lines.add(refusal(settings.seeds().get(0)));
         }
         Optional<NodeSecret> given = secrets.secretFor(settings.seeds().get(0));
-        boolean isPasswordMissing =
-                given.filter(login -> login.password().length == 0).isPresent()
-                        && troubles.stream().anyMatch(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD);
+        boolean isPasswordMissing = given.filter(login -> !login.hasPassword()).isPresent()
+                && troubles.stream().anyMatch(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD);
         if (isPasswordMissing) {
             lines.add("No password was given for user " + settings.user() + ".");
         }
         if (isPasswordMissing || troubles.stream().anyMatch(trouble -> trouble.kind() == TroubleKind.PASSWORD_NEEDED)) {
             lines.add("The password comes from " + Environment.PASSWORD_VARIABLE
-                    + ", --askpass or --pass-file; that of Sentinels from " + Environment.SENTINEL_PASSWORD_VARIABLE
+                    + ", --askpass, --pass-file or --pass-command; that of Sentinels from "
+                    + Environment.SENTINEL_PASSWORD_VARIABLE
                     + ".");
         }
         if (!settings.user().isEmpty()

@@ -210,10 +210,10 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             ConnectionSettings settings, SecretSupplier secrets, List<NodeObservation> answers) {
         List<NodeAddress> reached =
                 answers.stream().map(NodeObservation::address).toList();
-        boolean isUnencrypted = !settings.tls().enabled() && !settings.ssh().enabled();
-        Predicate<NodeAddress> hasPassword = node -> secrets.secretFor(node)
-                .filter(login -> login.password().length > 0)
-                .isPresent();
+        boolean isUnencrypted = !settings.tls().enabled()
+                && (!settings.ssh().enabled() || settings.ssh().isProxy());
+        Predicate<NodeAddress> hasPassword =
+                node -> secrets.secretFor(node).filter(NodeSecret::hasPassword).isPresent();
         if (!isUnencrypted || reached.stream().noneMatch(hasPassword)) {
             return;
         }

@@ -5,9 +5,11 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.clusterarium.model.deployment.AddressMap;
@@ -16,8 +18,10 @@ import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
 import org.clusterarium.model.deployment.ConnectionSettings.Listing;
+import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -26,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * A saved connection in the settings file, without secrets. Reading is lenient: what cannot be understood is left out.
  *
+ * @param passwords which passwords it needs
  * @param lastKnown the addresses of its nodes when it was last connected
  * @param connects whether the program connects to it at startup
  * @param history the address of the source of its history
@@ -36,9 +41,12 @@ record ConnectionJson(
         ConnectionLabel label,
         String user,
         @JsonInclude(NON_EMPTY) String sentinelUser,
+        List<Secrets.Purpose> passwords,
+        @JsonInclude(NON_EMPTY) String passwordCommand,
         List<NodeAddress> seeds,
         Tls tls,
         Ssh ssh,
+        @JsonInclude(NON_EMPTY) String socks5,
         List<Route> addressMap,
         @JsonInclude(NON_EMPTY) List<NodeAddress> lastKnown,
         @JsonInclude(NON_EMPTY) Map<String, String> acceptedRisks,
@@ -63,12 +71,14 @@ record ConnectionJson(
 
     static ConnectionJson of(ConnectionSettings saved) {
         TlsSettings tls = saved.tls();
-        SshSettings ssh = saved.ssh();
+        SshSettings ssh = saved.ssh().isProxy() ? SshSettings.NONE : saved.ssh();
         return new ConnectionJson(
                 saved.name(),
                 saved.label(),
                 saved.user(),
                 saved.sentinelUser(),
+                saved.login().passwords().stream().sorted().toList(),
+                saved.login().command(),
                 saved.seeds(),
                 new Tls(
                         tls.enabled(),
@@ -78,6 +88,7 @@ record ConnectionJson(
                         tls.serverName(),
                         tls.verification()),
                 new Ssh(ssh.host(), ssh.port(), ssh.user(), ssh.keyFile(), ssh.knownHostsFile()),
+                saved.ssh().isProxy() ? saved.ssh().server() : "",
                 saved.addressMap().entries().stream()
                         .map(one -> new Route(one.announced(), one.reachable(), one.node()))
                         .toList(),
@@ -95,14 +106,14 @@ record ConnectionJson(
             String name = one.path("name").asString("");
             List<NodeAddress> seeds = addresses(one.path("seeds"));
             boolean known = connections.stream().anyMatch(other -> other.name().equals(name));
-            if (!name.isBlank() && !seeds.isEmpty() && !known && connections.size() < MAX_CONNECTIONS) {
+            if (isUsable(one) && !known && connections.size() < MAX_CONNECTIONS) {
                 connections.add(new ConnectionSettings(
                         name,
                         value(ConnectionLabel.values(), one.path("label"), ConnectionLabel.NONE),
                         seeds,
                         one.path("user").asString(""),
                         tls(one.path("tls")),
-                        ssh(one.path("ssh")),
+                        proxy(one).orElseGet(() -> ssh(one.path("ssh"))),
                         map(one.path("addressMap")),
                         addresses(one.path("lastKnown")),
                         suppression(one.path("acceptedRisks"), one.path("workUntil")),
@@ -110,7 +121,8 @@ record ConnectionJson(
                                 one.path("group").asString(""),
                                 one.path("connects").asBoolean(true),
                                 new HistorySource(one.path("history").asString(""))),
-                        one.path("sentinelUser").asString("")));
+                        one.path("sentinelUser").asString(""),
+                        login(one)));
             }
         }
         return connections;
@@ -118,10 +130,33 @@ record ConnectionJson(
 
     /** The entries that {@link #read} leaves out for lack of a name or a valid address. The user can still correct them. */
     static List<JsonNode> unusable(JsonNode json) {
-        return json.valueStream()
-                .filter(one -> one.path("name").asString("").isBlank()
-                        || addresses(one.path("seeds")).isEmpty())
-                .toList();
+        return json.valueStream().filter(one -> !isUsable(one)).toList();
+    }
+
+    private static boolean isUsable(JsonNode one) {
+        return !one.path("name").asString("").isBlank()
+                && !addresses(one.path("seeds")).isEmpty()
+                && (one.path("socks5").asString("").isEmpty() || proxy(one).isPresent());
+    }
+
+    private static Optional<SshSettings> proxy(JsonNode one) {
+        return SshSettings.parseProxy(one.path("socks5").asString(""));
+    }
+
+    /** Earlier releases did not note the passwords. A user name then counts as a sign of one. */
+    private static Login login(JsonNode one) {
+        Set<Secrets.Purpose> passwords = new HashSet<>();
+        one.path("passwords")
+                .forEach(name -> passwords.add(value(Secrets.Purpose.values(), name, Secrets.Purpose.SERVERS)));
+        if (!one.has("passwords")) {
+            Map.of("user", Secrets.Purpose.SERVERS, "sentinelUser", Secrets.Purpose.SENTINELS)
+                    .forEach((user, purpose) -> {
+                        if (!one.path(user).asString("").isEmpty()) {
+                            passwords.add(purpose);
+                        }
+                    });
+        }
+        return new Login(one.path("passwordCommand").asString(""), passwords);
     }
 
     private static AlarmSuppression suppression(JsonNode risks, JsonNode workUntil) {

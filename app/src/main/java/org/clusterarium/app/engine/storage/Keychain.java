@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.Secrets.Purpose;
 import org.clusterarium.model.text.EarlierFormats;
 import org.clusterarium.model.text.OperatingSystem;
 import org.slf4j.Logger;
@@ -23,13 +24,6 @@ public final class Keychain {
 
     private final Optional<Keyring> keyring;
     private final OperatingSystem system;
-
-    /** What a secret is used for. */
-    public enum Purpose {
-        SERVERS,
-        SSH,
-        SENTINELS
-    }
 
     Keychain(Optional<Keyring> keyring, OperatingSystem system) {
         this.keyring = keyring;

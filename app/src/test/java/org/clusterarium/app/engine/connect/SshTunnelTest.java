@@ -1,28 +1,22 @@
 package org.clusterarium.app.engine.connect;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.apache.sshd.common.config.keys.KeyUtils;
-import org.apache.sshd.common.config.keys.PublicKeyEntry;
-import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyEncryptionContext;
-import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceWriter;
-import org.apache.sshd.common.keyprovider.KeyPairProvider;
-import org.apache.sshd.server.SshServer;
-import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
-import org.apache.sshd.server.forward.RejectAllForwardingFilter;
-import org.apache.sshd.server.shell.ProcessShellCommandFactory;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.engine.monitor.remote.ConnectionTester;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
@@ -33,193 +27,263 @@ import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.SshServer;
 import org.clusterarium.testservers.TestDeployment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 public class SshTunnelTest {
+    private static final NodeAddress NOBODY = NodeAddress.of("127.0.0.1", FreePorts.next(1));
+
+    @TempDir
+    Path home;
+
+    /** A tunnel to an alias of an {@link SshServer}. */
+    public static SshTunnel tunnel(Path home, String alias) {
+        return new SshTunnel(settings(alias, ""), Optional::empty, home);
+    }
+
     @Test
-    void everyNodeIsReachedThroughTheTunnelAndItIsBuiltAgainWhenItBreaks(@TempDir Path folder) throws Exception {
-        KeyPair hostKey = keyPair();
-        KeyPair userKey = keyPair();
-        Path keyFile = folder.resolve("id");
-        try (java.io.OutputStream out = Files.newOutputStream(keyFile)) {
-            OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(userKey, "test", null, out);
-        }
+    void everyNodeIsReachedThroughTwoJumpHostsAlsoAfterOneHasEndedTheSession() throws IOException {
         try (TestDeployment cluster = TestDeployment.cluster(2, 0);
-                SshServer server = server(0, hostKey, userKey)) {
-            Path known = knownHosts(folder, server.getPort(), hostKey);
-            ConnectionSettings settings =
-                    ConnectionSettings.to("test", List.of(cluster.server(0).address()));
-            SshSettings byKey =
-                    new SshSettings("127.0.0.1", server.getPort(), "ann", keyFile.toString(), known.toString());
+                SshServer outer = SshServer.start(home, "outer");
+                SshServer inner = SshServer.startBehind("outer", home, "inner")) {
+            ConnectionSettings settings = ConnectionSettings.to(
+                            "test", List.of(cluster.server(0).address()))
+                    .withSsh(settings("inner", ""));
             try (RemoteSession session = Sessions.watch(
-                    settings.withSsh(byKey),
-                    SecretSupplier.NONE,
-                    new SshTunnel(byKey, Optional::empty),
-                    Audits.inTemporaryFolder(settings))) {
+                    settings, SecretSupplier.NONE, tunnel(home, "inner"), Audits.inTemporaryFolder(settings))) {
                 Await.until("both nodes answer", () -> reachable(session) == 2);
-                assertThat(server.getActiveSessions()).hasSize(1);
+                assertThat(List.of(outer.logins(), inner.logins())).containsExactly(1L, 1L);
                 Await.until(
                         "no connection stays unused",
                         () -> !cluster.server(0).ask("CLIENT", "LIST").contains("cmd=NULL"));
-
-                server.getActiveSessions().forEach(open -> open.close(true));
+                outer.endSessions();
                 long before = session.latest().timeMicros();
                 Await.until(
                         "both nodes answer again",
                         () -> session.latest().timeMicros() > before + 1_000_000
                                 && reachable(session) == 2
-                                && !server.getActiveSessions().isEmpty());
+                                && inner.logins() == 2);
 
                 cluster.server(1).kill();
                 Await.until(
                         "the dead node is named as the cause",
-                        () -> session.troubles().stream()
-                                .anyMatch(trouble -> trouble.kind() == TroubleKind.SSH_NO_CONNECTION));
+                        () -> session.troubles().stream().anyMatch(trouble -> trouble.kind() == TroubleKind.REFUSED));
+            }
+            Await.until(
+                    "ssh has ended",
+                    () -> inner.log().matches("(?s).*Accepted publickey.*Accepted publickey.*(Disconnected|closed).*"));
+        }
+    }
+
+    @Test
+    void sixtyRoutesShareOneLoginAndEachGetsItsOwnResult() throws IOException {
+        try (RedisProcess redis = RedisProcess.start();
+                SshServer server = SshServer.start(home, "jump", "PermitOpen localhost:* 127.0.0.1:* no..name:*");
+                Tunnel tunnel = tunnel(home, "jump")) {
+            // the resolver refuses an empty label without asking a name server
+            List<NodeAddress> nodes = List.of(
+                    NodeAddress.of("localhost", redis.address().port()),
+                    NOBODY,
+                    NodeAddress.of("no..name", 6379),
+                    NodeAddress.of("127.0.0.9", NOBODY.port()));
+            List<TroubleKind> kinds =
+                    List.of(TroubleKind.REFUSED, TroubleKind.SSH_NO_CONNECTION, TroubleKind.SSH_FAILED);
+            List<CompletionStage<InetSocketAddress>> routes = IntStream.range(0, 60)
+                    .mapToObj(i -> tunnel.route(nodes.get(i % 4)))
+                    .toList();
+
+            for (int i = 0; i < routes.size(); i++) {
+                if (i % 4 == 0) {
+                    assertThat(answers(routes.get(i))).isTrue();
+                } else {
+                    assertThat(trouble(routes.get(i)).kind()).isEqualTo(kinds.get(i % 4 - 1));
+                }
+            }
+            assertThat(trouble(routes.get(3))).hasMessageContaining("administratively prohibited");
+            assertThat(server.logins()).isOne();
+        }
+    }
+
+    @Test
+    void anyKeyOfKnownHostsIsEnoughAndOtherKeysAreNamed() throws IOException {
+        Path known = home.resolve(".ssh/known_hosts");
+        try (SshServer server = SshServer.start(home, "jump");
+                SshServer inner = SshServer.startBehind("jump", home, "inner")) {
+            for (String type : List.of("ed25519", "ecdsa")) {
+                Files.writeString(known, server.knownHost(type));
+                assertThat(trouble("jump", "", "").kind()).isEqualTo(TroubleKind.REFUSED);
+            }
+            Files.writeString(known, inner.knownHost("ed25519"));
+            for (String alias : List.of("jump", "inner")) {
+                assertThat(trouble(alias, "", "sesame"))
+                        .returns(TroubleKind.SSH_HOST_UNKNOWN, TroubleException::kind)
+                        .hasMessageContaining("SHA256:");
+            }
+            Files.writeString(known, inner.knownHost("ed25519").replace(":" + inner.port(), ":" + server.port()));
+            assertThat(trouble("jump", "", "").kind()).isEqualTo(TroubleKind.SSH_HOST_CHANGED);
+            Files.writeString(known, server.knownHost("ed25519") + "@revoked " + server.knownHost("ed25519"));
+            assertThat(trouble("jump", "", "").kind()).isEqualTo(TroubleKind.SSH_HOST_REVOKED);
+            assertThat(trouble(NOBODY.hostAndPort(), "", ""))
+                    .returns(TroubleKind.SSH_FAILED, TroubleException::kind)
+                    .hasMessageContaining("Connection refused");
+
+            Path named = Files.writeString(home.resolve("other hosts"), server.knownHost("ecdsa"));
+            try (Tunnel tunnel = new SshTunnel(
+                    new SshSettings("jump", server.port(), "", "", named.toString()), Optional::empty, home)) {
+                assertThat(trouble(tunnel.route(NOBODY)).kind()).isEqualTo(TroubleKind.REFUSED);
             }
         }
     }
 
     @Test
-    void anUnknownHostGetsNoPasswordAndAWrongPasswordIsNamed(@TempDir Path folder) throws Exception {
-        KeyPair hostKey = keyPair();
-        try (SshServer server = server(0, hostKey, keyPair())) {
-            Path known = knownHosts(folder, server.getPort(), hostKey);
-            Path empty = Files.createFile(folder.resolve("empty"));
-            Path other = knownHosts(Files.createDirectory(folder.resolve("other")), server.getPort(), keyPair());
-            assertThat(trouble(server.getPort(), known, "wrong")).isEqualTo(TroubleKind.SSH_LOGIN);
-            assertThat(trouble(server.getPort(), empty, "sesame")).isEqualTo(TroubleKind.SSH_HOST_UNKNOWN);
-            assertThat(trouble(server.getPort(), other, "sesame")).isEqualTo(TroubleKind.SSH_HOST_CHANGED);
-            String revoked = "@revoked * " + PublicKeyEntry.toString(hostKey.getPublic()) + " stolen\n";
-            Path before = Files.writeString(folder.resolve("before"), revoked + Files.readString(known));
-            Path behind = Files.writeString(folder.resolve("behind"), Files.readString(known) + revoked);
-            assertThat(trouble(server.getPort(), before, "sesame")).isEqualTo(TroubleKind.SSH_HOST_REVOKED);
-            assertThat(trouble(server.getPort(), behind, "sesame")).isEqualTo(TroubleKind.SSH_HOST_REVOKED);
-            assertThat(trouble(1, known, "sesame")).isEqualTo(TroubleKind.SSH_FAILED);
-            assertThat(trouble(server.getPort(), known, "sesame"))
-                    .as("logged in, but nobody listens behind the tunnel")
-                    .isEqualTo(TroubleKind.SSH_NO_CONNECTION);
-            server.setForwardingFilter(RejectAllForwardingFilter.INSTANCE);
-            assertThat(trouble(server.getPort(), known, "sesame")).isEqualTo(TroubleKind.SSH_FAILED);
+    void aKeyThatCannotBeReadIsNoRefusedLogin() throws IOException {
+        try (SshServer server = SshServer.start(home, "jump")) {
+            String address = "127.0.0.1:" + server.port();
+            Path locked = SshServer.newKey(home.resolve("locked"), "ed25519", "it's $ecret");
+            server.authorize(locked);
+            Path stranger = SshServer.newKey(home.resolve("stranger"), "ed25519", "");
+
+            assertThat(List.of(home + "/missing", locked + ".pub", locked.toString(), stranger.toString()))
+                    .map(key -> trouble(address, key, "").kind())
+                    .containsExactly(
+                            TroubleKind.SSH_KEY_FILE,
+                            TroubleKind.SSH_KEY_FILE,
+                            TroubleKind.SSH_KEY_FILE,
+                            TroubleKind.SSH_LOGIN);
+            assertThat(trouble(address, locked.toString(), "wrong").kind()).isEqualTo(TroubleKind.SSH_KEY_FILE);
+            assertThat(trouble(address, locked.toString(), "it's $ecret").kind())
+                    .isEqualTo(TroubleKind.REFUSED);
         }
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the SSH server of the test runs cat")
-    void aFileIsCopied(@TempDir Path folder) throws Exception {
-        KeyPair hostKey = keyPair();
-        Path file = Files.writeString(folder.resolve("it's a file"), "content");
-        try (SshServer server = server(0, hostKey, keyPair())) {
-            server.setCommandFactory(ProcessShellCommandFactory.INSTANCE);
-            Path known = knownHosts(folder, server.getPort(), hostKey);
-            SshSettings ssh = new SshSettings("127.0.0.1", server.getPort(), "ann", "", known.toString());
-            try (SshTunnel tunnel = new SshTunnel(ssh, () -> Optional.of("sesame".toCharArray()))) {
-                ByteArrayOutputStream copy = new ByteArrayOutputStream();
-                tunnel.copy(file.toString(), copy);
-                assertThat(copy).hasToString("content");
-                assertThatThrownBy(() -> tunnel.copy(folder + "/missing", copy))
-                        .isInstanceOf(IOException.class)
-                        .hasMessageContaining("No such file");
+    void onlyAPasswordIsSentAndOnlyToTheNamedServer() throws IOException {
+        try (SshServer server = SshServer.start(
+                        home, "jump", "PasswordAuthentication yes", "PubkeyAuthentication no", "UsePAM no");
+                SshServer inner = SshServer.startBehind("jump", home, "inner")) {
+            SshServer.newKey(home.resolve(".ssh/id_ed25519"), "ed25519", "my passphrase");
+
+            assertThat(List.of(
+                            trouble("jump", "", "my passphrase"),
+                            trouble("jump", "", ""),
+                            trouble("inner", "", "sesame")))
+                    .map(TroubleException::kind)
+                    .containsOnly(TroubleKind.SSH_LOGIN);
+            assertThat(server.log() + inner.log()).doesNotContain("Failed password", "Failed none");
+
+            try (Tunnel tunnel = new SshTunnel(settings("jump", ""), () -> Optional.of("sesame".toCharArray()), home)) {
+                assertThat(trouble(tunnel.route(NOBODY)).kind()).isEqualTo(TroubleKind.SSH_LOGIN);
+                assertThat(trouble(tunnel.route(NOBODY)).kind()).isEqualTo(TroubleKind.SSH_LOGIN);
+            }
+            assertThat(server.log()).containsOnlyOnce("Failed password");
+        }
+    }
+
+    @Test
+    void theAgentLogsIn() throws IOException {
+        try (SshServer server = SshServer.start(home, "jump")) {
+            Path socket = home.resolve("agent");
+            Process agent = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString()).start();
+            try {
+                assertThat(agent.inputReader().readLine()).contains("SSH_AUTH_SOCK");
+                ProcessBuilder add = new ProcessBuilder("ssh-add", home + "/.ssh/jump");
+                add.environment().put("SSH_AUTH_SOCK", socket.toString());
+                assertThat(add.start().onExit().join().exitValue()).isZero();
+                Files.writeString(home.resolve(".ssh/config"), "IdentityAgent " + socket + "\n");
+
+                assertThat(trouble("127.0.0.1:" + server.port(), "", "").kind()).isEqualTo(TroubleKind.REFUSED);
+            } finally {
+                agent.destroy();
             }
         }
     }
 
     @Test
-    void aKeyThatCannotBeReadIsNoRefusedLogin(@TempDir Path folder) throws Exception {
-        KeyPair hostKey = keyPair();
-        KeyPair stranger = keyPair();
-        Path refused = folder.resolve("id");
-        try (java.io.OutputStream out = Files.newOutputStream(refused)) {
-            OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(stranger, "test", null, out);
-        }
-        Path publicKey = Files.writeString(folder.resolve("id.pub"), PublicKeyEntry.toString(stranger.getPublic()));
-        try (SshServer server = server(0, hostKey, keyPair())) {
-            String known = knownHosts(folder, server.getPort(), hostKey).toString();
+    void aFileIsCopied() throws IOException {
+        Path file = Files.writeString(home.resolve("it's a file"), "content");
+        try (SshServer server = SshServer.start(home, "jump");
+                SshTunnel tunnel = tunnel(home, "jump")) {
+            ByteArrayOutputStream copy = new ByteArrayOutputStream();
+            tunnel.copy(file.toString(), copy);
 
-            assertThat(List.of(folder.resolve("missing"), publicKey, refused))
-                    .map(key ->
-                            trouble(new SshSettings("127.0.0.1", server.getPort(), "ann", key.toString(), known), ""))
-                    .containsExactly(TroubleKind.SSH_KEY_FILE, TroubleKind.SSH_KEY_FILE, TroubleKind.SSH_LOGIN);
+            assertThat(copy.toString(UTF_8)).isEqualTo("content");
+            assertThatThrownBy(() -> tunnel.copy(home + "/missing", copy))
+                    .isExactlyInstanceOf(IOException.class)
+                    .hasMessageContaining("No such file");
+            assertThat(server.logins()).isEqualTo(2);
         }
     }
 
     @Test
-    void thePassphraseOfARefusedKeyIsNotSentAsAPassword(@TempDir Path folder) throws Exception {
-        KeyPair hostKey = keyPair();
-        OpenSSHKeyEncryptionContext encryption = new OpenSSHKeyEncryptionContext();
-        encryption.setPassword("my passphrase");
-        encryption.setCipherType("256");
-        try (java.io.OutputStream out = Files.newOutputStream(folder.resolve("id_ed25519"))) {
-            OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(keyPair(), "test", encryption, out);
-        }
-        List<String> received = new CopyOnWriteArrayList<>();
+    void aSocksProxyReachesNodesAndIsToldFromThem() throws IOException {
+        int port = FreePorts.next(1);
+        try (RedisProcess redis = RedisProcess.start();
+                SshServer server = SshServer.start(home, "jump");
+                Tunnel tunnel = SshTunnel.of(
+                        SshSettings.parseProxy("socks5://localhost:" + port).orElseThrow(), Optional::empty)) {
+            NodeAddress node = NodeAddress.of("localhost", redis.address().port());
+            assertThat(trouble(tunnel.route(node)).kind()).isEqualTo(TroubleKind.SSH_FAILED);
 
-        try (SshServer server = server(0, hostKey, keyPair())) {
-            server.setPasswordAuthenticator((user, password, session) -> received.add(password));
-            String known = knownHosts(folder, server.getPort(), hostKey).toString();
-            SshSettings ssh = new SshSettings("127.0.0.1", server.getPort(), "ann", "", known);
-            NodeAddress target = NodeAddress.of("127.0.0.1", server.getPort());
-
-            try (SshTunnel tunnel = new SshTunnel(ssh, () -> Optional.of("my passphrase".toCharArray()), folder)) {
-                assertThatThrownBy(
-                                () -> tunnel.route(target).toCompletableFuture().join())
-                        .cause()
-                        .isInstanceOfSatisfying(
-                                TroubleException.class,
-                                trouble -> assertThat(trouble.kind()).isEqualTo(TroubleKind.SSH_LOGIN));
+            try (SshProcess proxy = new SshCommand(settings("jump", ""), Optional::empty, home)
+                    .start(List.of("-N", "-D", "127.0.0.1:" + port), List.of())) {
+                proxy.awaitForward(port);
+                assertThat(answers(tunnel.route(node))).isTrue();
+                assertThat(trouble(tunnel.route(NodeAddress.of("no..name", 6379)))
+                                .kind())
+                        .isEqualTo(TroubleKind.SSH_NO_CONNECTION);
+                assertThat(server.log()).contains("no..name");
             }
-            assertThat(received).isEmpty();
-
-            try (SshTunnel tunnel = new SshTunnel(ssh, () -> Optional.of("sesame".toCharArray()), folder)) {
-                assertThat(tunnel.route(target).toCompletableFuture().join()).isNotNull();
-            }
-            assertThat(received).containsExactly("sesame");
         }
     }
 
-    private static TroubleKind trouble(int port, Path knownHosts, String password) {
-        return trouble(new SshSettings("127.0.0.1", port, "ann", "", knownHosts.toString()), password);
+    @Test
+    @Tag("nightly")
+    void aSilentSessionEndsWithinThirtySeconds() throws IOException {
+        try (RedisProcess redis = RedisProcess.start();
+                SshServer server = SshServer.start(home, "jump");
+                Tunnel tunnel = tunnel(home, "jump")) {
+            InetSocketAddress entrance =
+                    tunnel.route(redis.address()).toCompletableFuture().join();
+            try (Socket client = new Socket(entrance.getAddress(), entrance.getPort())) {
+                server.suspendSessions();
+                client.setSoTimeout(30_000);
+                assertThat(client.getInputStream().read()).isEqualTo(-1);
+            }
+            Await.until(
+                    "a new session works",
+                    () -> tunnel.route(redis.address())
+                            .handle((route, failure) -> failure == null)
+                            .toCompletableFuture()
+                            .join());
+            assertThat(server.logins()).isEqualTo(2);
+        }
     }
 
-    private static TroubleKind trouble(SshSettings ssh, String password) {
-        ConnectionSettings settings = ConnectionSettings.to("test", List.of(new NodeAddress("127.0.0.1", 1, 0)));
-        return ConnectionTester.test(
-                        settings.withSsh(ssh),
-                        SecretSupplier.NONE,
-                        Optional.empty(),
-                        new SshTunnel(ssh, () -> Optional.of(password.toCharArray())),
-                        ExchangeListener.NONE)
-                .seeds()
-                .get(0)
-                .trouble()
-                .orElseThrow()
-                .kind();
+    private static SshSettings settings(String server, String key) {
+        return SshSettings.parse(server, key).orElseThrow();
     }
 
-    public static SshServer server(int port, KeyPair hostKey, KeyPair userKey) throws IOException {
-        SshServer server = SshServer.setUpDefaultServer();
-        server.setHost("127.0.0.1");
-        server.setPort(port);
-        server.setKeyPairProvider(KeyPairProvider.wrap(hostKey));
-        server.setPasswordAuthenticator((user, password, session) -> user.equals("ann") && password.equals("sesame"));
-        server.setPublickeyAuthenticator((user, key, session) -> key.equals(userKey.getPublic()));
-        server.setForwardingFilter(AcceptAllForwardingFilter.INSTANCE);
-        server.start();
-        return server;
+    /** After a login, the trouble is that of the node: REFUSED. */
+    private TroubleException trouble(String server, String key, String password) {
+        try (Tunnel tunnel = new SshTunnel(settings(server, key), () -> Optional.of(password.toCharArray()), home)) {
+            return trouble(tunnel.route(NOBODY));
+        }
     }
 
-    public static Path knownHosts(Path folder, int port, KeyPair hostKey) throws IOException {
-        return Files.writeString(
-                folder.resolve("known_hosts"),
-                "[127.0.0.1]:" + port + " " + PublicKeyEntry.toString(hostKey.getPublic()) + "\n");
+    private static TroubleException trouble(CompletionStage<InetSocketAddress> route) {
+        return (TroubleException) route.handle((address, failure) -> failure.getCause())
+                .toCompletableFuture()
+                .join();
     }
 
-    /** Of the kind that ssh-keygen makes. */
-    public static KeyPair keyPair() throws GeneralSecurityException {
-        return KeyUtils.generateKeyPair(KeyPairProvider.SSH_ED25519, 256);
+    private static boolean answers(CompletionStage<InetSocketAddress> route) {
+        return ProtocolProbe.speaksPlain(route.toCompletableFuture().join(), Duration.ofSeconds(10));
     }
 
     private static long reachable(RemoteSession session) {

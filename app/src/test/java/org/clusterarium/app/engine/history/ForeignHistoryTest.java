@@ -10,7 +10,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPair;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -19,16 +18,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.sshd.server.SshServer;
 import org.clusterarium.app.collector.CollectorServer;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
-import org.clusterarium.app.engine.connect.SshTunnel;
 import org.clusterarium.app.engine.connect.SshTunnelTest;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
-import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.history.History;
@@ -46,6 +42,7 @@ import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.SshServer;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -132,13 +129,11 @@ class ForeignHistoryTest {
 
     @Test
     void aCollectorServesItsHistoryThroughSshUnderAnyName() throws Exception {
-        KeyPair hostKey = SshTunnelTest.keyPair();
+
         try (CollectorServer collector = collector();
-                SshServer ssh = SshTunnelTest.server(0, hostKey, hostKey)) {
-            Path known = SshTunnelTest.knownHosts(folder, ssh.getPort(), hostKey);
-            SshSettings settings = new SshSettings("127.0.0.1", ssh.getPort(), "ann", "", known.toString());
-            try (Tunnel tunnel = new SshTunnel(settings, () -> Optional.of("sesame".toCharArray()))) {
-                String server = "ssh://ann@127.0.0.1:" + ssh.getPort();
+                SshServer ssh = SshServer.start(folder, "monitor")) {
+            try (Tunnel tunnel = SshTunnelTest.tunnel(folder, "monitor")) {
+                String server = "ssh://monitor:" + ssh.port();
                 History history = from(server + "/" + collector.address().getPort(), tunnel, FIRST);
 
                 assertThat(history.incidents("my name", 0, START + HOUR)).containsExactly(INCIDENT);

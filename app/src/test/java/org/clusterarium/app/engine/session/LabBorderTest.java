@@ -118,6 +118,8 @@ class LabBorderTest {
                 "clusterarium cluster check OWN --sentinel-pass-file FILE",
                 "clusterarium cluster check OWN --tls --cacert FILE",
                 "clusterarium cluster check OWN --ssh=me@OTHER",
+                "clusterarium cluster check OWN --socks5=OTHER",
+                "clusterarium cluster check OWN --pass-command=true",
                 "clusterarium cluster check OWN --address-map OWN=OTHER",
                 "clusterarium cluster check --connection production",
                 "clusterarium cluster call OWN --operate CLUSTER MEET 127.0.0.1 PORT",

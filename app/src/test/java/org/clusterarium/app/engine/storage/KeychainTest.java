@@ -1,7 +1,7 @@
 package org.clusterarium.app.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.clusterarium.app.engine.storage.Keychain.Purpose.SERVERS;
+import static org.clusterarium.model.deployment.Secrets.Purpose.SERVERS;
 
 import com.github.javakeyring.Keyring;
 import com.github.javakeyring.internal.KeyringBackend;

@@ -13,14 +13,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.window.WindowSettingsJson;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.health.Notifications;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -71,13 +74,32 @@ class SettingsFileTest {
         assertThat(Json.MAPPER.readTree(file.toFile())).isEqualTo(Json.MAPPER.readTree("""
                 {"theme": "light", "language": "zh-CN", "reduceMotion": true, "zoomPercent": 150, "width": 1000.0, "height": 700.0,
                  "maximized": true, "lastDeployment": "lab",
-                 "connections": [{"name": "shop", "label": "PROD", "user": "ann", "sentinelUser": "eve", "seeds": ["[::1]:7000", "db.example:6379"],
+                 "connections": [{"name": "shop", "label": "PROD", "user": "ann", "sentinelUser": "eve", "passwords": [], "seeds": ["[::1]:7000", "db.example:6379"],
                    "tls": {"enabled": true, "ca": "ca.crt", "certificate": "c.crt", "key": "c.key", "serverName": "db.example", "verification": "CHAIN"},
                    "ssh": {"host": "jump", "port": 2222, "user": "bob", "key": "id", "knownHosts": "known"},
                    "addressMap": [{"announced": "172.17.0.2:6379", "reachable": "localhost:6380", "node": "%s"}],
                    "lastKnown": ["localhost:6380"], "acceptedRisks": {"OneHost": "a test system"},
                    "group": "", "connects": true, "history": "", "workUntil": 1700000000000000}]}
                 """.formatted("a".repeat(40))));
+    }
+
+    @Test
+    void aProxyAndTheSourcesOfPasswordsAreSaved() throws IOException {
+        SettingsFile file = new SettingsFile(folder.resolve("settings.json"));
+        List<ConnectionSettings> saved = List.of(CHOSEN.connections()
+                .getFirst()
+                .withSsh(SshSettings.parseProxy("proxy:1080").orElseThrow())
+                .with(new Login("vault read", Set.of(Secrets.Purpose.SENTINELS))));
+        file.save(new Settings(CHOSEN.window(), Optional.empty(), saved));
+        assertThat(file.load().settings().connections()).isEqualTo(saved);
+    }
+
+    @Test
+    void aUserOfAnEarlierFileNeedsAPassword() {
+        assertThat(new SettingsFile(Path.of("src/test/resources/earlier/6f1bef2b/settings.json"))
+                        .connections(problem -> {}))
+                .map(one -> one.login().lacksPassword(Secrets.NONE))
+                .containsExactly(false, true);
     }
 
     @Test

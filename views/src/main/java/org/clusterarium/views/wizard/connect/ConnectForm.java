@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
 import org.clusterarium.model.deployment.ConnectionSettings.Listing;
+import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.Secrets;
@@ -32,6 +33,7 @@ public final class ConnectForm {
     private final StringProperty seeds = new SimpleStringProperty("");
     private final StringProperty user = new SimpleStringProperty("");
     private final StringProperty password = new SimpleStringProperty("");
+    private final StringProperty passwordCommand = new SimpleStringProperty("");
     private final StringProperty sentinelUser = new SimpleStringProperty("");
     private final StringProperty sentinelPassword = new SimpleStringProperty("");
     private final BooleanProperty tls = new SimpleBooleanProperty();
@@ -45,6 +47,7 @@ public final class ConnectForm {
     private final StringProperty sshServer = new SimpleStringProperty("");
     private final StringProperty sshKeyFile = new SimpleStringProperty("");
     private final StringProperty sshPassword = new SimpleStringProperty("");
+    private final StringProperty proxy = new SimpleStringProperty("");
     private final StringProperty addressMap = new SimpleStringProperty("");
     private AddressMap knownAddresses = AddressMap.EMPTY;
     private ConnectionSettings filled = ConnectionSettings.to("", List.of());
@@ -70,9 +73,11 @@ public final class ConnectForm {
         keyFile.set(settings.tls().keyFile());
         serverName.set(settings.tls().serverName());
         verification.set(settings.tls().verification());
-        ssh.set(settings.ssh().enabled());
         SshSettings server = settings.ssh();
-        sshServer.set(server.enabled() ? server.user() + "@" + server.host() + ":" + server.port() : "");
+        ssh.set(server.enabled() && !server.isProxy());
+        sshServer.set(ssh.get() ? server.server() : "");
+        proxy.set(server.isProxy() ? server.server() : "");
+        passwordCommand.set(settings.login().command());
         sshKeyFile.set(server.keyFile());
         sshPassword.set("");
         knownAddresses = settings.addressMap();
@@ -139,6 +144,7 @@ public final class ConnectForm {
                         AddressMapText.parse(addressMap.get(), knownAddresses, texts),
                         lastKnown(parsed.seeds()))
                 .withSentinelUser(sentinelUser.get().strip())
+                .with(Login.NONE.withCommand(passwordCommand.get().strip()))
                 .with(new Listing(group.get().strip(), true, historySource()));
     }
 
@@ -173,19 +179,14 @@ public final class ConnectForm {
     }
 
     private SshSettings sshSettings() {
-        if (!ssh.get()) {
-            return SshSettings.NONE;
+        if (ssh.get()) {
+            return SshSettings.parse(sshServer.get().strip(), fileName(sshKeyFile))
+                    .orElseThrow(() -> new IllegalArgumentException(texts.get("problem.ssh")));
         }
-        String typed = sshServer.get().strip();
-        int at = typed.lastIndexOf('@');
-        if (at < 1) {
-            throw new IllegalArgumentException(texts.get("problem.ssh"));
-        }
-        boolean hasPort = typed.indexOf(':', at) >= 0;
-        NodeAddress server = SeedText.parse(typed.substring(at + 1) + (hasPort ? "" : ":" + SshSettings.DEFAULT_PORT))
-                .seeds()
-                .get(0);
-        return new SshSettings(server.host(), server.port(), typed.substring(0, at), fileName(sshKeyFile), "");
+        return proxy.get().isBlank()
+                ? SshSettings.NONE
+                : SshSettings.parseProxy(proxy.get().strip())
+                        .orElseThrow(() -> new IllegalArgumentException(texts.get("problem.proxy")));
     }
 
     public StringProperty name() {
@@ -223,6 +224,11 @@ public final class ConnectForm {
         return password;
     }
 
+    /** A shell command that prints the password. */
+    public StringProperty passwordCommand() {
+        return passwordCommand;
+    }
+
     /** The password of Sentinels that have one of their own. */
     public StringProperty sentinelPassword() {
         return sentinelPassword;
@@ -256,7 +262,7 @@ public final class ConnectForm {
         return ssh;
     }
 
-    /** The SSH server, as {@code user@host[:port]}. */
+    /** The SSH server, as {@code [user@]host[:port]}. */
     public StringProperty sshServer() {
         return sshServer;
     }
@@ -267,6 +273,11 @@ public final class ConnectForm {
 
     public StringProperty sshPassword() {
         return sshPassword;
+    }
+
+    /** The SOCKS5 proxy, as {@code host:port}. It counts only without SSH. */
+    public StringProperty proxy() {
+        return proxy;
     }
 
     /** The address map, as lines of {@code announced = reachable}. */

@@ -131,6 +131,9 @@ public final class ConnectView extends StackPane {
                 form.choice("label", ConnectionLabel.values(), viewModel.form().label()));
         detail(more, form.text("group", new TextField(), viewModel.form().group()));
         detail(more, form.text("user", new TextField(), viewModel.form().user()));
+        detail(
+                more,
+                form.text("passwordCommand", new TextField(), viewModel.form().passwordCommand()));
         detail(more, form.text("sentinelUser", new TextField(), viewModel.form().sentinelUser()));
         detail(
                 more,
@@ -157,6 +160,9 @@ public final class ConnectView extends StackPane {
         detail(
                 ssh,
                 form.text("sshPassword", new PasswordField(), viewModel.form().sshPassword()));
+        detail(
+                more.and(viewModel.form().ssh().not()),
+                form.text("proxy", new TextField(), viewModel.form().proxy()));
         FormArea map = new FormArea();
         map.prefRowCountProperty()
                 .bind(viewModel

@@ -79,9 +79,17 @@ public final class ConnectViewModel {
         connect();
     }
 
-    /** Connects with the saved settings. The dialog stays open if that fails. */
+    /** Connects with the saved settings. The dialog stays open if that fails, or if a password must be typed first. */
     public void openSaved(ConnectionSettings settings) {
-        openFilled(settings, settings.name(), this::connect);
+        openFilled(settings, settings.name(), () -> {
+            if (settings.login().lacksPassword(form.secrets())) {
+                editedName = settings.name();
+                lines.set(List.of(new Line(false, texts.get("problem.password", settings.name()))));
+                onPasswordNeeded.run();
+            } else {
+                connect();
+            }
+        });
     }
 
     /** Opens the dialog to change what is saved. The connection keeps its history under a new name. */

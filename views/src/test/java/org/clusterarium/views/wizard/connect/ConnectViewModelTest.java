@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.model.deployment.AddressMap.NodeRoute;
@@ -15,6 +16,8 @@ import org.clusterarium.model.deployment.ConnectReport.SeedAnswer;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.deployment.ConnectionSettings.Login;
+import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.Secrets;
@@ -158,8 +161,35 @@ class ConnectViewModelTest {
         assertThatThrownBy(dialog::settings).hasMessageContaining("announced = reachable");
         dialog.form().addressMap().set("");
         dialog.form().ssh().set(true);
-        dialog.form().sshServer().set("jump");
+        dialog.form().sshServer().set("ann:secret@jump");
         assertThatThrownBy(dialog::settings).hasMessageContaining("user@host");
+    }
+
+    @Test
+    void anAliasAProxyAndAPasswordCommandSurviveTheForm() {
+        for (SshSettings tunnel : List.of(
+                SshSettings.parse("jump", "").orElseThrow(),
+                SshSettings.parseProxy("[::1]:1080").orElseThrow())) {
+            ConnectionSettings shop = ConnectionSettings.to("shop", List.of(SEED))
+                    .withSsh(tunnel)
+                    .with(Login.NONE.withCommand("vault read"));
+            dialog.edit(shop);
+            assertThat(dialog.settings()).isEqualTo(shop);
+        }
+    }
+
+    @Test
+    void aSavedConnectionAsksForAMissingPasswordBeforeItConnects() {
+        desk.answer = report(Optional.empty());
+        desk.keychain = CompletableFuture.completedFuture(Secrets.NONE);
+        dialog.openSaved(
+                ConnectionSettings.to("shop", List.of(SEED)).with(new Login("", Set.of(Secrets.Purpose.SERVERS))));
+        assertThat(desk.opened).isEmpty();
+        assertThat(dialog.lines().get().getFirst().text()).contains("password of shop");
+
+        dialog.form().password().set("typed");
+        dialog.connect();
+        assertThat(desk.passwords).containsExactly("typed");
     }
 
     @Test

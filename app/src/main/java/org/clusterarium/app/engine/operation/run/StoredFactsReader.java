@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.storage.KnownServers;
 import org.clusterarium.app.engine.time.Time;
@@ -103,9 +104,8 @@ public record StoredFactsReader(
                 server.substring(0, colon).replaceAll("[\\[\\]]", ""),
                 Integer.parseInt(server.substring(colon + 1)),
                 0);
-        boolean hasPassword = secrets.secretFor(address)
-                .filter(login -> login.password().length > 0)
-                .isPresent();
+        boolean hasPassword =
+                secrets.secretFor(address).filter(NodeSecret::hasPassword).isPresent();
         if (hasPassword && !known.wasJustSeen(server)) {
             // do not connect: another server may have this address by now, and would get the password
             silent.add(server);
