@@ -248,7 +248,7 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
                     "Do not pass passwords as arguments, because process lists show them. The window asks for the password.");
         }
         // any text could be a host name, so only HOST:PORT counts as a server
-        if (text.matches(".*[^/:]:[0-9]+")) {
+        if (SeedText.plain(text).matches(".*[^/:]:[0-9]+")) {
             return checked(() -> SeedText.parse(text).seeds()).getFirst();
         }
         throw new UnmatchedArgumentException(spec.commandLine(), List.of(text));

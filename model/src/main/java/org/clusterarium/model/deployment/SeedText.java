@@ -36,6 +36,16 @@ public final class SeedText {
 
     private static final Pattern ANY_PASSWORD = Pattern.compile("(?i)://.*:.*@|password=");
 
+    /** The login of a URI, or a password among options. */
+    private static final Pattern SECRET = Pattern.compile("://(?:(?:(?!://)[^\\s,;@])*+@)++|(?i:password)=[^\\s,;]*");
+
+    /** What CLUSTER NODES writes behind a port: the bus port, and perhaps a host name and further fields, none of which has a colon. */
+    private static final Pattern BUS_PORT =
+            Pattern.compile("(:[0-9]{1,5})@[0-9]{1,5}(?:,[^\\s,;:]*+(?!:))*+(?![^\\s,;])");
+
+    /** From U+FF01 on, Unicode repeats the visible characters of ASCII in full width. */
+    private static final int FULL_WIDTH_OFFSET = 0xFF01 - '!';
+
     private final List<NodeAddress> seeds = new ArrayList<>();
     private String user = "";
     private Optional<String> password = Optional.empty();
@@ -61,7 +71,8 @@ public final class SeedText {
     }
 
     /** @throws UnreadableSeedException naming what cannot be read, never a password */
-    public static Parsed parse(String text) {
+    public static Parsed parse(String typed) {
+        String text = plain(typed);
         if (SPLIT_LOGIN.matcher(text).find()) {
             throw new UnreadableSeedException(Mistake.SEPARATOR, "");
         }
@@ -74,15 +85,46 @@ public final class SeedText {
         return new Parsed(parser.seeds.stream().distinct().toList(), parser.user, parser.password, parser.encrypted);
     }
 
+    /** The text with the punctuation of ASCII, and without the bus ports of CLUSTER NODES. Logins stay as they are. */
+    public static String plain(String typed) {
+        StringBuilder text = new StringBuilder();
+        int from = 0;
+        for (Matcher secret = SECRET.matcher(typed); secret.find(); from = secret.end()) {
+            text.append(plainAddresses(typed.substring(from, secret.start()))).append(secret.group());
+        }
+        return text.append(plainAddresses(typed.substring(from))).toString();
+    }
+
+    private static String plainAddresses(String typed) {
+        StringBuilder text = new StringBuilder();
+        for (char sign : typed.toCharArray()) {
+            switch (sign) {
+                case '\u200b', '\ufeff' -> {}
+                case '\u00a0', '\u3000' -> text.append(' ');
+                case '。' -> text.append('.');
+                case '、' -> text.append(',');
+                case '【' -> text.append('[');
+                case '】' -> text.append(']');
+                default -> text.append(sign >= '！' && sign <= '～' ? (char) (sign - FULL_WIDTH_OFFSET) : sign);
+            }
+        }
+        return BUS_PORT.matcher(text).replaceAll("$1");
+    }
+
+    /** Whether a word has the colon that tells an address from a name. */
+    public static boolean hasColon(String word) {
+        return plain(word).contains(":");
+    }
+
     /** Whether a text seems to hold a password, even if it is no valid address. */
     public static boolean hasPassword(String text) {
-        return ANY_PASSWORD.matcher(text).find();
+        return ANY_PASSWORD.matcher(plain(text)).find();
     }
 
     /** The number of the database in the first URI that has one, as in {@code redis://host/3}; 0 if none has. */
     public static int database(List<String> texts) {
         return texts.stream()
-                .flatMap(text -> Stream.of(text.split("[\\s,;]+")))
+                .flatMap(text -> Stream.of(plain(text).split("[\\s,;]+")))
                 .map(DATABASE::matcher)
                 .filter(Matcher::find)
                 .findFirst()

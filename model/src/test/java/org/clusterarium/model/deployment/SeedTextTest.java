@@ -51,6 +51,30 @@ class SeedTextTest {
                 .containsExactly(new NodeAddress(host, port, 0));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "10.0.0.1:7000@17000 db:7001@17001",
+                "10.0.0.1:7000@17000,db:7001@17001,",
+                "10.0.0.1:7000@17000,node-1.example db:7001@17001,,tls-port=0,shard-id=ab",
+                "10.0.0.1：7000，db：7001",
+                "１０。０。０。１：７０００＠17000；db:7001",
+                "10.0.0.1:7000\u3000db:7001\u00a0",
+                "redis：／／10.0.0.1：7000、redis://ann@db：7001"
+            })
+    void pastedAddressesAreRead(String text) {
+        assertThat(SeedText.parse(text).seeds())
+                .extracting(NodeAddress::hostAndPort)
+                .containsExactly("10.0.0.1:7000", "db:7001");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redis://:a，b：1@2@db：7000", "db：7000，password=a，b：1@2"})
+    void aPasswordKeepsItsPunctuation(String text) {
+        assertThat(SeedText.parse(text).password()).contains("a，b：1@2");
+        assertThat(SeedText.parse(text).seeds()).containsExactly(new NodeAddress("db", 7000, 0));
+    }
+
     @Test
     void aUriNamesUserPasswordAndEncryption() {
         SeedText.Parsed parsed = SeedText.parse("rediss://ann:p%40ss%2Fword@db.example:6380/3?timeout=1");

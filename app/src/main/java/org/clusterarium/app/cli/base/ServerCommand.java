@@ -242,7 +242,8 @@ public abstract class ServerCommand extends BaseCommand {
 
     private ConnectionRequest parse(List<String> texts) {
         // name:password@host, without the redis:// that would make it an address
-        boolean hasLogin = texts.stream().anyMatch(text -> text.contains("@") && !text.contains("://"));
+        boolean hasLogin =
+                texts.stream().map(SeedText::plain).anyMatch(text -> text.contains("@") && !text.contains("://"));
         if (refused != null || hasLogin) {
             throw usageError(NO_PASSWORDS);
         }
@@ -294,8 +295,8 @@ public abstract class ServerCommand extends BaseCommand {
 
     /** Any word could be a host name. Beside a full address, one without a port is a surplus argument, and must not get the password. */
     private void requireNoStrayWord(List<String> texts) {
-        if (isServerNamed() || texts.stream().anyMatch(text -> text.contains(":"))) {
-            texts.stream().filter(text -> !text.contains(":")).findFirst().ifPresent(word -> {
+        if (isServerNamed() || texts.stream().anyMatch(SeedText::hasColon)) {
+            texts.stream().filter(text -> !SeedText.hasColon(text)).findFirst().ifPresent(word -> {
                 throw usageError("Surplus argument: '" + word + "'. If it is a server, write it as HOST:PORT.");
             });
         }
@@ -349,7 +350,7 @@ public abstract class ServerCommand extends BaseCommand {
 
     /** Returns the seed addresses of a command whose last word names a node: the words before it, or that node's address if no other is given. */
     protected final List<String> seedsBeforeNode(List<String> words) {
-        boolean isAlone = words.size() == 1 && !isServerNamed() && words.get(0).contains(":");
+        boolean isAlone = words.size() == 1 && !isServerNamed() && SeedText.hasColon(words.get(0));
         return isAlone ? words : beforeLast(words);
     }
 
@@ -360,7 +361,7 @@ public abstract class ServerCommand extends BaseCommand {
      */
     protected final List<String> beforeLast(List<String> words) {
         List<String> seeds = words.subList(0, words.size() - 1);
-        if (seeds.size() > 1 && seeds.stream().noneMatch(seed -> seed.contains(":"))) {
+        if (seeds.size() > 1 && seeds.stream().noneMatch(SeedText::hasColon)) {
             throw usageError("Too many arguments. To name several servers, write each as HOST:PORT.");
         }
         return seeds;
@@ -390,7 +391,8 @@ public abstract class ServerCommand extends BaseCommand {
     private AddressMap map() {
         List<AddressMap.Entry> entries = new ArrayList<>();
         for (String pair : addresses) {
-            List<NodeAddress> both = SeedText.parse(pair.replace('=', ' ')).seeds();
+            List<NodeAddress> both =
+                    SeedText.parse(SeedText.plain(pair).replace('=', ' ')).seeds();
             if (both.size() != 2) {
                 throw usageError("--address-map needs ANNOUNCED=REACHABLE: " + pair);
             }

@@ -17,6 +17,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.deployment.Verdict;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.topology.ClusterNode;
@@ -148,6 +149,6 @@ public final class CallCommand extends ServerCommand {
 
     /** Whether the word is a node address: no command name contains a colon. */
     private static boolean isNode(String word) {
-        return word.indexOf(':') >= 0;
+        return SeedText.hasColon(word);
     }
 }

@@ -253,7 +253,7 @@ public record Session(
     /** Parses an address; empty if the text is no address with a port. */
     private static Optional<NodeAddress> address(String text) {
         try {
-            return text.indexOf(':') < 0
+            return !SeedText.hasColon(text)
                     ? Optional.empty()
                     : SeedText.parse(text).seeds().stream().findFirst();
         } catch (IllegalArgumentException noAddress) {

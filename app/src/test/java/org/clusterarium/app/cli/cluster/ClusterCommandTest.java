@@ -262,6 +262,18 @@ class ClusterCommandTest {
     }
 
     @Test
+    void aPastedAddressIsNoPassword() {
+        for (String address : List.of("127.0.0.1:1@10001", "127.0.0.1:1@10001,node-1", "127.0.0.1：1")) {
+            assertThat(execute("cluster", "check", address, address)).isEqualTo(3);
+            assertThat(err.toString())
+                    .contains("Nothing is listening on 127.0.0.1:1.")
+                    .doesNotContain("REDISCLI_AUTH");
+        }
+        assertThat(execute("cluster", "check", "u：hunter2＠127.0.0.1:1")).isEqualTo(2);
+        assertThat(err.toString()).contains("REDISCLI_AUTH").doesNotContain("hunter2");
+    }
+
+    @Test
     void passwordArgumentsAreRefusedAndMistakesAreExplained() {
         assertThat(execute("cluster", "check", "127.0.0.1:1", "-a", "hunter2")).isEqualTo(2);
         assertThat(err.toString()).contains("REDISCLI_AUTH");

@@ -33,7 +33,8 @@ final class AddressMapText {
     }
 
     private static AddressMap.Entry entry(String line, AddressMap known, Messages texts) {
-        List<NodeAddress> both = SeedText.parse(line.replace("=", " ")).seeds();
+        List<NodeAddress> both =
+                SeedText.parse(SeedText.plain(line).replace("=", " ")).seeds();
         if (both.size() != 2) {
             throw new IllegalArgumentException(texts.get("problem.map", line));
         }
