@@ -20,7 +20,7 @@ import org.clusterarium.views.words.LogGapWords;
 /** Log files of servers, chosen or dropped onto the window: the window replays their last failover. */
 final class ServerLogFiles extends WindowFiles {
     /** Matches log files, also rotated and compressed ones, and {@code nodes.conf}, which names the slot owners. */
-    private static final Pattern NAME = Pattern.compile("(?i).*\\.(log([.-].*)?|gz|out|txt|conf)");
+    private static final Pattern NAME = Pattern.compile("(?i).*\\.(log([.-].*)?|gz|zip|out|txt|conf)");
 
     ServerLogFiles(WindowViewModel window, FileDialogs dialogs) {
         super(window, dialogs);

@@ -60,6 +60,7 @@ final class AbsenceCauses {
             return switch (exit.kind()) {
                 case ENDED -> Claim.of(Kind.SHUT_DOWN, server, signal());
                 case OUT_OF_MEMORY -> Claim.of(Kind.OUT_OF_MEMORY, server);
+                case OOM_KILLED -> Claim.of(Kind.OOM_KILLED, server);
                 case GIVES_UP -> Claim.of(isDiskFull(exit) ? Kind.DISK_FULL : Kind.GAVE_UP, server);
                 default -> Claim.of(Kind.CRASHED, server);
             };

@@ -73,7 +73,7 @@ final class AbsenceFinder {
 
     private void readAboutWriter(Entry entry) {
         switch (entry.kind()) {
-            case ENDED, CRASHED, OUT_OF_MEMORY, GIVES_UP -> onExit(entry);
+            case ENDED, CRASHED, OUT_OF_MEMORY, OOM_KILLED, GIVES_UP -> onExit(entry);
             case STARTING -> onStart(entry);
             case READY, SENTINEL_ID, FOLLOWS, TOLD_TO_FOLLOW, TOLD_TO_LEAD, WON, ASKED, FULL_SYNC, SYNCED_PARTIALLY ->
                 onAnswer(entry.by(), entry);

@@ -53,6 +53,8 @@ public record Claim(Kind kind, String server, String other, long number) {
 
         CRASHED,
         OUT_OF_MEMORY,
+        /** The kernel or systemd has logged that the process was killed for lack of memory. */
+        OOM_KILLED,
         GAVE_UP,
         /** The process ended, and its log shows no shutdown. */
         KILLED,

@@ -12,14 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterarium.model.text.PastedLine;
 
 /**
- * What one file holds: the logs of one or more servers, or the answer of CLUSTER NODES, which is also the content of {@code nodes.conf}. Lines are added one after the other, in any order. Not
+ * What one file holds: the logs of one or more servers, or the answer of CLUSTER NODES, which is also the content of {@code nodes.conf}. Lines are added in the order of the file. Not
  * thread-safe.
  */
 public final class LogFile {
-    private static final Pattern NODE =
-            Pattern.compile("[0-9a-f]{40} \\S+ \\S+ (?:[0-9a-f]{40}|-) \\d+ \\d+ \\d+ \\w+.*");
     /** What rotation and compression add to a name. */
     private static final Pattern ROTATED = Pattern.compile("(?:[-.]\\d+|\\.gz)+$");
 
@@ -32,8 +31,6 @@ public final class LogFile {
     /** "tail" names each file before its lines. */
     private static final Pattern SECTION = Pattern.compile("==> (?:.*[/\\\\])?([^/\\\\]+) <==");
 
-    private static final int MAX_NODES = 10_000;
-
     /** A time zone changes its offset only at a full quarter of an hour. */
     private static final long OFFSET_PERIOD_SECONDS = 900;
 
@@ -41,10 +38,11 @@ public final class LogFile {
     private String nameWithoutRotation;
     private final ZoneId zone;
     private final LogLineReader reader;
-    private final Map<Source, Process> processes = new LinkedHashMap<>();
-    private final List<String> nodes = new ArrayList<>();
+    private final Map<Source, ProcessParts> processes = new LinkedHashMap<>();
+    private final NodeLines nodes = new NodeLines();
+    private final OomKills kills;
     /** The server process that wrote last on each host or in each container. Lines of its child processes are added to it. */
-    private final Map<String, Process> parents = new HashMap<>();
+    private final Map<String, Parent> parents = new HashMap<>();
 
     /** A message without a usable time. It gets the time and the process of the next line of a server. */
     private Optional<LogQuote> pending = Optional.empty();
@@ -57,9 +55,11 @@ public final class LogFile {
     /** Identifies a process in the logs by file, host or container, and process id. */
     record Source(String file, String place, int process) {}
 
+    private record Parent(ProcessParts parts, Process part) {}
+
     /** The relevant log lines of one process. */
     static final class Process {
-        final Source source;
+        Source source;
         final List<Remark> remarks = new ArrayList<>();
         long fromMicros = Long.MAX_VALUE;
         long toMicros = Long.MIN_VALUE;
@@ -68,14 +68,47 @@ public final class LogFile {
 
         boolean isUniversal = true;
 
-        Process(Source source) {
+        /** The line that was added last, as it stands in the file, and its time. */
+        String lastText = "";
+
+        long lastMicros;
+        private final long firstMicros;
+        private char latestRole = LogLine.NO_ROLE;
+
+        Process(Source source, long firstMicros) {
             this.source = source;
+            this.firstMicros = firstMicros;
         }
 
-        private void add(LogLine line, long micros) {
+        /** Whether this moment is earlier than lines that came before, in a log that runs forward. Some tools print the newest line first. */
+        boolean stepsBack(long micros) {
+            return toMicros > firstMicros && micros < toMicros;
+        }
+
+        boolean isSentinel() {
+            return firstRole == 'X' || remarks.stream().anyMatch(one -> one.kind() == RemarkKind.EVENT);
+        }
+
+        /** The port that it named at its start; 0 if the log lacks that. */
+        int port() {
+            return Remark.portIn(remarks);
+        }
+
+        /** Adds what another program has logged about its end. */
+        void end(RemarkKind kind, long micros, LogQuote quote) {
+            toMicros = Math.max(toMicros, micros);
+            remarks.add(new Remark(latestRole, toMicros, kind, "", "", 0, quote));
+        }
+
+        private void add(LogLine line, long micros, String text) {
             if (line.role() != 'C' && (micros < fromMicros || firstRole == ' ')) {
                 firstRole = line.role();
             }
+            if (line.role() != 'C' && micros >= toMicros) {
+                latestRole = line.role();
+            }
+            lastText = text;
+            lastMicros = micros;
             fromMicros = Math.min(fromMicros, micros);
             toMicros = Math.max(toMicros, micros);
             isUniversal &= line.isUniversal();
@@ -93,10 +126,12 @@ public final class LogFile {
         this.nameWithoutRotation = ROTATED.matcher(name).replaceFirst("");
         this.zone = zone;
         reader = new LogLineReader(written.toEpochMilli() * 1_000);
+        kills = new OomKills(written.toEpochMilli() * 1_000);
     }
 
-    public void add(String line) {
+    public void add(String written) {
         lines++;
+        String line = PastedLine.bare(written).replace('\u00a0', ' ');
         Optional<LogLine> found = reader.read(line);
         // treat the line of a signal handler as one without a time, even if syslog has added one
         if (found.isPresent() && found.get().role() == LogLine.NO_ROLE && line.contains("signal-handler")) {
@@ -107,11 +142,10 @@ public final class LogFile {
             Optional<Remark> remark = RemarkReader.read(found.get(), name, lines);
             boolean isOfChild = found.get().role() == 'C' && mayBeChild(found.get(), remark);
             if (pending.isPresent() && !isOfChild) {
-                addPending(pending.get(), found.get());
+                addPending(pending.get(), found.get(), line);
             }
-            add(found.get(), remark);
-        } else if (nodes.size() < MAX_NODES && NODE.matcher(line).matches()) {
-            nodes.add(line);
+            add(found.get(), remark, line);
+
         } else if (line.contains("signal-handler") || line.contains(" Port: ")) {
             keepPending(line);
         } else if (line.contains("==> ")) {
@@ -119,6 +153,9 @@ public final class LogFile {
                 nameWithoutRotation = ROTATED.matcher(section.group(1)).replaceFirst("");
                 parents.clear();
             });
+        } else {
+            nodes.read(line, name, lines);
+            kills.read(line, name, lines);
         }
     }
 
@@ -132,28 +169,36 @@ public final class LogFile {
         }
     }
 
-    private void addPending(LogQuote quote, LogLine next) {
+    private void addPending(LogQuote quote, LogLine next, String text) {
         pending = Optional.empty();
         LogLine timed = new LogLine(
                 next.place(), next.process(), next.role(), next.micros(), next.isUniversal(), false, quote.text());
-        add(timed, RemarkReader.read(timed, name, quote.line()));
+        add(timed, RemarkReader.read(timed, name, quote.line()), text);
     }
 
-    private void add(LogLine line, Optional<Remark> remark) {
+    private void add(LogLine line, Optional<Remark> remark, String text) {
         // Skip irrelevant lines of children, and irrelevant WARNING lines.
         // Valkey writes those about system settings with the id of a process that only starts it.
         if (remark.isEmpty() && (line.role() == 'C' || line.message().startsWith("WARNING"))) {
             return;
         }
-        Process process = parents.get(line.place());
-        boolean isParent = process != null && process.source.process() == line.process();
-        if (process == null || !isParent && !mayBeChild(line, remark)) {
-            process = processes.computeIfAbsent(
-                    new Source(nameWithoutRotation, line.place(), line.process()), Process::new);
-            parents.put(line.place(), process);
-        }
         long micros = line.isUniversal() ? line.micros() : universal(line.micros());
-        process.add(line, micros);
+        Parent parent = parents.get(line.place());
+        boolean isParent = parent != null && parent.parts().process() == line.process();
+        if (parent == null || isParent || !mayBeChild(line, remark)) {
+            ProcessParts parts = parent != null && isParent
+                    ? parent.parts()
+                    : processes.computeIfAbsent(
+                            new Source(nameWithoutRotation, line.place(), line.process()), ProcessParts::new);
+            Process part = parts.partOf(
+                    line, micros, remark.isPresent() && remark.get().kind() == RemarkKind.STARTING);
+            if (parent == null || parent.part() != part) {
+                parent = new Parent(parts, part);
+                parents.put(line.place(), parent);
+            }
+        }
+        Process process = parent.part();
+        process.add(line, micros, text);
         if (remark.isPresent()) {
             process.remarks.add(remark.get().at(micros));
         }
@@ -198,12 +243,34 @@ public final class LogFile {
         return reader.hasGuessedYear();
     }
 
+    /** The processes, once all lines are added. Servers that nothing in the file tells apart get a number behind its name. */
     List<Process> processes() {
-        return List.copyOf(processes.values());
+        List<Process> all = new ArrayList<>();
+        for (ProcessParts parts : processes.values()) {
+            boolean areSeveral = parts.areSeveralServers();
+            for (Process part : parts.parts()) {
+                all.add(part);
+                if (areSeveral) {
+                    part.source = parts.numbered(all.size());
+                }
+            }
+        }
+        kills.moveTo(all);
+        return all;
+    }
+
+    /** What is uncertain about the content of this file. */
+    List<LogGap> gaps() {
+        List<LogGap> gaps = new ArrayList<>();
+        if (processes.values().stream().anyMatch(ProcessParts::areSeveralServers)) {
+            gaps.add(new LogGap.ServersUnnamed(name));
+        }
+        nodes.firstBroken().ifPresent(line -> gaps.add(new LogGap.NodeLineBroken(line)));
+        return gaps;
     }
 
     /** Lines of CLUSTER NODES. */
     String nodes() {
-        return String.join("\n", nodes);
+        return nodes.reply();
     }
 }

@@ -16,6 +16,12 @@ public sealed interface LogGap {
     /** A file has no line that a server wrote. */
     record FileForeign(String file) implements LogGap {}
 
+    /** A file has the logs of several servers with the same process id, and no names. Only their times tell them apart. */
+    record ServersUnnamed(String file) implements LogGap {}
+
+    /** This line of CLUSTER NODES lacks fields, as after wrapping. Such lines are left out. */
+    record NodeLineBroken(LogQuote line) implements LogGap {}
+
     /** These nodes are mentioned, but their logs are missing: what only they know stays unknown. */
     record NoLog(List<String> servers) implements LogGap {
         public NoLog {

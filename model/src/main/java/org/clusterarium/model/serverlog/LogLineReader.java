@@ -153,8 +153,7 @@ final class LogLineReader {
                 collected < start && time.read(line, collected) && time.isUniversal() && time.end() <= start;
         if (isCollected) {
             prefix = line.substring(0, collected) + line.substring(time.end(), start);
-            micros -=
-                    bare.isUniversal() ? 0 : Math.round((micros - time.micros()) / (double) ZONE_MICROS) * ZONE_MICROS;
+            micros -= bare.isUniversal() ? 0 : inWholeZones(micros - time.micros());
         }
         return new LogLine(
                 prefixes.names(prefix),
@@ -164,6 +163,11 @@ final class LogLineReader {
                 bare.isUniversal() || isCollected,
                 bare.isWarning(),
                 bare.message());
+    }
+
+    /** Of the difference between two stamps of one line, the part that comes from their time zones. */
+    static long inWholeZones(long micros) {
+        return Math.round(micros / (double) ZONE_MICROS) * ZONE_MICROS;
     }
 
     /** The index of a log collector's timestamp, such as {@code 2026-12-22T17:06:03Z}, in the prefix; {@code end} if there is none. */

@@ -54,6 +54,9 @@ public final class LogReading {
      * @throws IllegalArgumentException if no server wrote a line of them
      */
     public static LogReport read(String name, List<LogFile> files) {
+        // before the parts of logs are joined
+        List<LogGap> ofFiles =
+                files.stream().flatMap(file -> file.gaps().stream()).toList();
         LogReading reading = new LogReading(files);
         if (reading.servers.isEmpty()) {
             throw new IllegalArgumentException("No line was written by a Redis or Valkey server.");
@@ -68,6 +71,7 @@ public final class LogReading {
         Recording recording = reading.recording(name, entries, Silence.of(entries, absences, promotions), promotions);
         List<LogIncident> incidents = IncidentFinder.find(entries, absences, promotions, new LoggedOutages(recording));
         GapFinder finder = new GapFinder(reading.directory, reading.servers);
+        gaps.addAll(ofFiles);
         notUnderstood(entries).ifPresent(gaps::add);
         gaps.addAll(finder.find(recording.snapshots().getLast(), reading.ahead));
         if (files.stream().anyMatch(LogFile::hasGuessedYear)) {

@@ -60,11 +60,7 @@ final class LoggedServer {
         }
 
         int port() {
-            return remarks.stream()
-                    .filter(one -> one.kind() == RemarkKind.MODE)
-                    .mapToInt(one -> (int) one.number())
-                    .findFirst()
-                    .orElse(0);
+            return Remark.portIn(remarks);
         }
 
         boolean overlaps(Run other) {

@@ -1,5 +1,6 @@
 package org.clusterarium.model.serverlog;
 
+import java.util.List;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 
 /**
@@ -9,6 +10,15 @@ import org.clusterarium.model.topology.ParsedSentinelEvent;
  * @param micros when the server wrote it
  */
 record Remark(char role, long micros, RemarkKind kind, String subject, String other, long number, LogQuote quote) {
+    /** The port that a server names at its start; 0 if these remarks lack it. */
+    static int portIn(List<Remark> remarks) {
+        return remarks.stream()
+                .filter(one -> one.kind() == RemarkKind.MODE)
+                .mapToInt(one -> (int) one.number())
+                .findFirst()
+                .orElse(0);
+    }
+
     Remark at(long otherMicros) {
         return new Remark(role, otherMicros, kind, subject, other, number, quote);
     }

@@ -167,6 +167,8 @@ enum RemarkKind {
     DISK_FULL,
     /** The line in which a node that was removed from its cluster calls it down. {@link ClusterResets} gives it this kind. */
     LEFT,
+    /** A line of the kernel or systemd, which {@link OomKills} finds. */
+    OOM_KILLED,
     /** A warning of no other kind. */
     NOT_UNDERSTOOD;
 

@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
-/** Reads the words of a text line by line, within size limits. Every error names the line. */
+/** Reads the words of a text line by line, within size limits. Empty lines and the margins of a {@link PastedLine} do not count. Every error names the line. */
 public final class LineReader {
     private static final int DECIMAL = 10;
     private static final int HEX = 16;
@@ -32,6 +32,7 @@ public final class LineReader {
     private int next;
 
     private boolean truncated;
+    private boolean isAfterCarriageReturn;
     private long lastTimestamp;
     private boolean hasNames;
     private int version = Integer.MAX_VALUE;
@@ -71,13 +72,15 @@ public final class LineReader {
     }
 
     public MalformedTextException malformed(String reason) {
-        return new MalformedTextException(what, lineNumber, reason);
+        // earlier releases wrote this character as it is, so it cannot count as a space
+        String cause = line.indexOf('\u00a0') < 0 ? "" : "; the line has no-break spaces, as text from a web page has";
+        return new MalformedTextException(what, lineNumber, reason + cause);
     }
 
     /** Goes to the next line; false at the end of the source. Throws if the last line has no line end. */
     public boolean nextLine() throws IOException {
         boolean found = nextWholeLine();
-        if (truncated) {
+        if (truncated && !line.isEmpty()) {
             throw malformed("the line does not end: the text is cut off");
         }
         return found;
@@ -85,30 +88,41 @@ public final class LineReader {
 
     /** Goes to the next line; false at the end of the source, or if only the beginning of a line is left. */
     public boolean nextWholeLine() throws IOException {
-        StringBuilder text = new StringBuilder();
+        boolean isWhole;
+        do {
+            StringBuilder text = new StringBuilder();
+            isWhole = readLine(text);
+            truncated = !isWhole && !text.isEmpty();
+            line = PastedLine.bare(text.toString());
+        } while (isWhole && line.isEmpty());
+        next = 0;
+        return isWhole;
+    }
+
+    /** Reads up to LF, CR LF or CR; false if the source ends before. */
+    private boolean readLine(StringBuilder text) throws IOException {
         lineNumber++;
-        while (position == buffered || buffer[position] != '\n') {
-            if (position == buffered && !fill()) {
-                truncated = !text.isEmpty();
-                return false;
-            }
+        if (isAfterCarriageReturn && (position < buffered || fill()) && buffer[position] == '\n') {
+            position++;
+        }
+        while (position < buffered || fill()) {
             if (lineNumber > limits.lines()) {
                 throw malformed("more than " + limits.lines() + " lines");
             }
             int from = position;
-            while (position < buffered && buffer[position] != '\n') {
+            while (position < buffered && buffer[position] != '\n' && buffer[position] != '\r') {
                 position++;
             }
             if (text.length() + position - from > limits.lineCharacters()) {
                 throw malformed("longer than " + limits.lineCharacters() + " characters");
             }
             text.append(buffer, from, position - from);
+            if (position < buffered) {
+                isAfterCarriageReturn = buffer[position++] == '\r';
+                return true;
+            }
         }
-        position++;
-        line = text.toString();
-        line = line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
-        next = line.startsWith(" ") ? 1 : 0;
-        return true;
+        return false;
     }
 
     private boolean fill() throws IOException {
@@ -129,6 +143,9 @@ public final class LineReader {
         int space = line.indexOf(' ', next);
         String word = line.substring(next, space < 0 ? line.length() : space);
         next += word.length() + 1;
+        while (line.startsWith(" ", next)) {
+            next++;
+        }
         return word;
     }
 

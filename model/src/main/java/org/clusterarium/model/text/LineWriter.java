@@ -132,7 +132,10 @@ public final class LineWriter {
         if (character <= ' ' || character == '%' || character == 0x7f || (at == 0 && character == '-')) {
             return "%" + Character.forDigit(character / HEX, HEX) + Character.forDigit(character % HEX, HEX);
         }
-        return Character.isSurrogate(character) || Character.isISOControl(character) || isLineEnd(character)
+        return Character.isSurrogate(character)
+                        || Character.isISOControl(character)
+                        || isLineEnd(character)
+                        || PastedLine.isBlank(character)
                 // the web page's String.format fails on "%%"
                 ? "%u" + String.format("%04x", (int) character)
                 : "";

@@ -98,7 +98,7 @@ public final class LessonReader {
 
     /** @throws ExperimentProblem with the line that is wrong */
     public static Lesson read(String source, LessonImages folder) {
-        String text = PlainText.lines(source);
+        String text = PlainText.lines(source.replace("\r\n", "\n").replace('\r', '\n'));
         LessonReader reader = new LessonReader(text, folder);
         for (Node node = PARSER.parse(text).getFirstChild(); node != null; node = node.getNext()) {
             reader.take(node);

@@ -26,6 +26,8 @@ public final class LogGapWords {
             case LogGap.FileUnreadable(var file, var reason) -> messages.get("fileUnreadable", file, reason);
             case LogGap.FileDamaged(var file) -> messages.get("fileDamaged", file);
             case LogGap.FileForeign(var file) -> messages.get("fileForeign", file);
+            case LogGap.ServersUnnamed(var file) -> messages.get("serversUnnamed", file);
+            case LogGap.NodeLineBroken(var line) -> messages.get("nodeLineBroken", line.file() + ":" + line.line());
             case LogGap.NoLog missing ->
                 messages.get(missing.servers().size() == 1 ? "noLog" : "noLog.many", names(missing.servers()));
             case LogGap.NotUnderstood unknown ->

@@ -7,9 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.app.engine.storage.OwnerOnly;
+import org.clusterarium.app.engine.storage.PasswordFile;
 import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.model.text.ShellText;
 
@@ -41,7 +43,8 @@ final class SecretsFile {
      *
      * @throws IOException if it cannot be read, other users can read it, or a line is not understood
      */
-    static SecretsFile read(Optional<Path> named, Map<String, String> environment) throws IOException {
+    static SecretsFile read(Optional<Path> named, Map<String, String> environment, Consumer<String> warnings)
+            throws IOException {
         Optional<Path> file = named.or(() -> credentials(environment)
                 .map(folder -> folder.resolve("secrets"))
                 .filter(Files::exists));
@@ -53,6 +56,9 @@ final class SecretsFile {
                 Matcher line = LINE.matcher(lines.get(i));
                 if (line.matches() && !line.group().startsWith("#")) {
                     values.put(line.group(1), line.group(2));
+                    if (!line.group(1).equals(WEBHOOK)) {
+                        PasswordFile.warnOfBlanks(line.group(2), "line " + (i + 1) + " of " + file.get(), warnings);
+                    }
                 } else if (!lines.get(i).isBlank() && !lines.get(i).startsWith("#")) {
                     throw new IOException(
                             "Line " + (i + 1) + " of " + file.get()

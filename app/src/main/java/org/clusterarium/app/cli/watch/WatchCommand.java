@@ -133,7 +133,7 @@ public final class WatchCommand extends ServerCommand {
         Optional<NodeAddress> address = listen.equals("off") ? Optional.empty() : Optional.of(address(listen));
 
         try (Notifier notifier = new Notifier(() -> words, Notifier.RETRIES, console::warn)) {
-            SecretsFile secrets = SecretsFile.read(secretsFile, environment.variables());
+            SecretsFile secrets = SecretsFile.read(secretsFile, environment.variables(), console::warn);
             Notifications.Channels channels = channels(secrets);
             if (isTest) {
                 return test(notifier, channels);

@@ -22,9 +22,9 @@ import org.clusterarium.app.engine.connect.SshTunnel;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.storage.Keychain;
 import org.clusterarium.app.engine.storage.KnownServers;
+import org.clusterarium.app.engine.storage.PasswordFile;
 import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.app.engine.storage.SettingsFile;
-import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.Login;
@@ -229,8 +229,8 @@ public record Environment(
 
     private Optional<char[]> givenPassword(Optional<Path> file, boolean ask, String name) throws IOException {
         if (file.isPresent()) {
-            return Optional.of(
-                    TextFiles.read(file.get()).lines().findFirst().orElse("").toCharArray());
+            return Optional.of(PasswordFile.read(file.get(), LoggerFactory.getLogger(Environment.class)::warn)
+                    .toCharArray());
         }
         if (ask) {
             java.io.Console console = System.console();

@@ -27,7 +27,7 @@ public final class ChannelsFile {
             return Notifications.Channels.DEFAULT;
         }
         try {
-            JsonNode json = Json.MAPPER.readTree(Files.readAllBytes(file));
+            JsonNode json = Json.MAPPER.readTree(TextFiles.read(file));
             return new Notifications.Channels(
                     json.path("desktop").asBoolean(true),
                     json.path("webhook").asString(""),

@@ -2,8 +2,6 @@ package org.clusterarium.app.engine.storage;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -60,13 +58,15 @@ public final class Json {
      * @return empty if the file is not JSON of this type; the reason is not given, because it would quote the file
      */
     public static <T> Optional<T> read(Path file, Class<T> type) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return Optional.ofNullable(MAPPER.readValue(in, type));
-        } catch (JacksonIOException unreadable) {
-            throw unreadable.getCause();
-        } catch (JacksonException other) {
-            return Optional.empty();
-        }
+        return TextFiles.read(file, text -> {
+            try {
+                return Optional.ofNullable(MAPPER.readValue(text, type));
+            } catch (JacksonIOException unreadable) {
+                throw unreadable.getCause();
+            } catch (JacksonException other) {
+                return Optional.empty();
+            }
+        });
     }
 
     /** Reads a text of any shape. The result is a missing node if the text is not JSON. */

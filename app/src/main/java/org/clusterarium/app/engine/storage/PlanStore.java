@@ -1,9 +1,11 @@
 package org.clusterarium.app.engine.storage;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.commons.io.input.SequenceReader;
 import org.clusterarium.model.plan.Plan;
 
 /** Plans as files. */
@@ -22,8 +24,8 @@ public final class PlanStore {
         if (Files.isDirectory(file)) {
             throw new IOException(file + " is a folder, not a plan.");
         }
-        try (var reader = Files.newBufferedReader(file)) {
-            return Plan.file().read(reader);
-        }
+        // Pasting drops the last line end. A plan that is cut off is still refused: it counts its steps, and they are
+        // not last.
+        return TextFiles.read(file, text -> Plan.file().read(new SequenceReader(text, new StringReader("\n"))));
     }
 }

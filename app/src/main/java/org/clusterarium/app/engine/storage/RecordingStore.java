@@ -1,9 +1,7 @@
 package org.clusterarium.app.engine.storage;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.recording.RecordingCodec;
@@ -45,8 +43,8 @@ public final class RecordingStore {
      * @throws IOException if the file cannot be read or is no recording; the message names the file and the reason
      */
     public static Recording load(Path file) throws IOException {
-        try (Reader source = Files.newBufferedReader(file)) {
-            return RecordingCodec.read(source);
+        try {
+            return TextFiles.read(file, RecordingCodec::read);
         } catch (MalformedTextException e) {
             throw new IOException(file + " is not a recording that can be read: " + e.getMessage(), e);
         } catch (IOException e) {

@@ -130,7 +130,7 @@ public final class SettingsFile {
             throw new IOException("larger than " + LARGEST_BYTES + " bytes");
         }
         try {
-            if (Json.MAPPER.readTree(BusyFiles.retry(() -> Files.readAllBytes(file))) instanceof ObjectNode object) {
+            if (Json.MAPPER.readTree(BusyFiles.retry(() -> TextFiles.read(file))) instanceof ObjectNode object) {
                 return object;
             }
         } catch (JacksonException malformed) {

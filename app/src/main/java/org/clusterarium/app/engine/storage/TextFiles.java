@@ -29,7 +29,14 @@ public final class TextFiles {
      * @throws IOException if the file cannot be read, or is in another encoding; the message then says so
      */
     public static String read(Path file) throws IOException {
-        return read(file, Reader::readAllAsString);
+        return read(file, reader -> {
+            String text = reader.readAllAsString();
+            // UTF-16 without its mark is valid UTF-8, with a NUL beside each letter
+            if (text.indexOf(0) >= 0) {
+                throw new CharacterCodingException();
+            }
+            return text;
+        });
     }
 
     /** As {@link #read(Path)}, for a file that may be too large to hold. */
@@ -37,7 +44,8 @@ public final class TextFiles {
         try (InputStream bytes = Files.newInputStream(file)) {
             return parser.parse(decode(bytes, CodingErrorAction.REPORT));
         } catch (CharacterCodingException e) {
-            throw new IOException(file + " is not text in UTF-8 or UTF-16. Save it as UTF-8.", e);
+            throw new IOException(
+                    file + " is not text in UTF-8, or in UTF-16 with a byte order mark. Save it as UTF-8.", e);
         }
     }
 

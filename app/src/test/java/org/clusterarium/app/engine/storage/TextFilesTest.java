@@ -28,6 +28,6 @@ class TextFilesTest {
 
         assertThatIOException()
                 .isThrownBy(() -> TextFiles.read(file))
-                .withMessage(file + " is not text in UTF-8 or UTF-16. Save it as UTF-8.");
+                .withMessage(file + " is not text in UTF-8, or in UTF-16 with a byte order mark. Save it as UTF-8.");
     }
 }
