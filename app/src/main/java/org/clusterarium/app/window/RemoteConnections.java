@@ -152,7 +152,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     }
 
     private void openOrAsk(ConnectionSettings settings, Secrets known, Consumer<Deployment> show) {
-        if (settings.login().lacksPassword(known)) {
+        if (!settings.login().missing(known).isEmpty()) {
             window.onWindowThread(() -> window.passwordWanted().set(Optional.of(settings)));
         } else {
             open(settings, known, false, show);

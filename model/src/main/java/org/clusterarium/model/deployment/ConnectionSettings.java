@@ -283,9 +283,11 @@ public record ConnectionSettings(
             return passwords.contains(purpose) && (purpose != Secrets.Purpose.SERVERS || command.isEmpty());
         }
 
-        public boolean lacksPassword(Secrets known) {
+        public List<Secrets.Purpose> missing(Secrets known) {
             return passwords.stream()
-                    .anyMatch(purpose -> needs(purpose) && !known.purposes().contains(purpose));
+                    .filter(purpose -> needs(purpose) && !known.purposes().contains(purpose))
+                    .sorted()
+                    .toList();
         }
     }
 

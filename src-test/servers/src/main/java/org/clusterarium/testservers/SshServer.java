@@ -16,13 +16,15 @@ import java.util.List;
 public final class SshServer implements AutoCloseable {
     private static final Path SSHD = Path.of("/usr/sbin/sshd");
 
+    private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
+
     private final Path folder;
     private final int port = FreePorts.next(1);
     private final Process process;
 
     private SshServer(Path home, String alias, String clientOption, List<String> options) throws IOException {
         Needed.that(Files.isExecutable(SSHD), "sshd is missing: install openssh-server");
-        if (System.getProperty("user.name").equals("root")) {
+        if (IS_ROOT) {
             // the service makes this folder, without which sshd does not start as root
             Files.createDirectories(Path.of("/run/sshd"));
         }
@@ -36,8 +38,8 @@ public final class SshServer implements AutoCloseable {
                 "HostKey " + newKey(folder.resolve("ecdsa"), "ecdsa", ""),
                 "HostKey " + newKey(folder.resolve("ed25519"), "ed25519", ""),
                 "AuthorizedKeysFile " + folder.resolve("authorized_keys"),
-                // without PAM, sshd refuses an account that has no password
-                "UsePAM yes",
+                // without PAM, the sshd of root refuses an account that has no password
+                "UsePAM " + (IS_ROOT ? "yes" : "no"),
                 "KbdInteractiveAuthentication no",
                 "PasswordAuthentication no",
                 "StrictModes no",

@@ -98,7 +98,7 @@ class SettingsFileTest {
     void aUserOfAnEarlierFileNeedsAPassword() {
         assertThat(new SettingsFile(Path.of("src/test/resources/earlier/6f1bef2b/settings.json"))
                         .connections(problem -> {}))
-                .map(one -> one.login().lacksPassword(Secrets.NONE))
+                .map(one -> one.login().needs(Secrets.Purpose.SERVERS))
                 .containsExactly(false, true);
     }
 

@@ -167,7 +167,7 @@ public final class ConnectForm {
     }
 
     Secrets secrets() {
-        return Secrets.typed(password.get(), sshPassword.get(), sentinelPassword.get());
+        return Secrets.typed(password.get(), ssh.get() ? sshPassword.get() : "", sentinelPassword.get());
     }
 
     /** No shell reads these fields, so the form itself takes a leading {@code ~} for the home folder. */

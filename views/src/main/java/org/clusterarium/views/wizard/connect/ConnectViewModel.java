@@ -13,6 +13,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
+import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.deployment.UnreadableSeedException;
@@ -82,12 +83,17 @@ public final class ConnectViewModel {
     /** Connects with the saved settings. The dialog stays open if that fails, or if a password must be typed first. */
     public void openSaved(ConnectionSettings settings) {
         openFilled(settings, settings.name(), () -> {
-            if (settings.login().lacksPassword(form.secrets())) {
-                editedName = settings.name();
-                lines.set(List.of(new Line(false, texts.get("problem.password", settings.name()))));
-                onPasswordNeeded.run();
-            } else {
+            List<Secrets.Purpose> missing = settings.login().missing(form.secrets());
+            if (missing.isEmpty()) {
                 connect();
+                return;
+            }
+            editedName = settings.name();
+            lines.set(missing.stream()
+                    .map(purpose -> new Line(false, texts.get("problem.password." + purpose.name(), settings.name())))
+                    .toList());
+            if (missing.contains(Secrets.Purpose.SERVERS)) {
+                onPasswordNeeded.run();
             }
         });
     }
