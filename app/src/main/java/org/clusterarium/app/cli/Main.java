@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.app.cli.base.Terminal;
 import org.clusterarium.app.cli.base.Verdicts;
-import org.clusterarium.app.engine.history.HttpProxies;
+import org.clusterarium.app.engine.connect.HttpProxies;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.app.launch.Console;

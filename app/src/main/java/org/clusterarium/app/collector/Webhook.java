@@ -9,8 +9,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.collector.IncidentDocument.NotificationDocument;
+import org.clusterarium.app.engine.connect.HttpProxies;
 import org.clusterarium.app.engine.history.Http;
-import org.clusterarium.app.engine.history.HttpProxies;
 
 /** Posts notifications to one URL, and retries. The URL is a secret, so messages name only its host. */
 final class Webhook {

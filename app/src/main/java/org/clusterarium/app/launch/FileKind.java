@@ -18,6 +18,8 @@ public enum FileKind {
     FILM(".gif"),
     TABLE(".csv"),
     DATA(".rdb"),
+    /** Certificates and private keys, which have no fixed suffix. */
+    CREDENTIAL(""),
     EXPERIMENT(".clusterarium-experiment");
 
     private final String suffix;

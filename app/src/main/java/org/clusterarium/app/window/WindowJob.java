@@ -165,6 +165,7 @@ final class WindowJob {
                 new PictureFiles(window, dialogs, host::picture),
                 new FilmFiles(window, dialogs, host::slides));
         window.onWindowThread(() -> files.forEach(WindowFiles::install));
+        window.onWindowThread(() -> window.keyFileChooser().set(() -> dialogs.toOpen(FileKind.CREDENTIAL)));
         return openers;
     }
 

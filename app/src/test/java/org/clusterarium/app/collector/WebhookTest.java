@@ -20,7 +20,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.clusterarium.app.collector.IncidentDocument.NotificationDocument;
-import org.clusterarium.app.engine.history.HttpProxies;
+import org.clusterarium.app.engine.connect.HttpProxies;
 import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.views.words.IncidentWords;

@@ -16,6 +16,7 @@ import org.clusterarium.model.topology.Shape;
  * @param denied the permissions found to be missing
  * @param uncreated whether these are cluster nodes that form no cluster yet: none knows another node or owns a slot
  * @param unproven the servers that tell no node id or run id, such as proxies
+ * @param results one for each address that was tried, the seeds first
  */
 public record ConnectReport(
         Shape shape,
@@ -23,12 +24,14 @@ public record ConnectReport(
         List<NodeRoute> nodes,
         List<Permission> denied,
         boolean uncreated,
-        List<NodeAddress> unproven) {
+        List<NodeAddress> unproven,
+        List<NodeTestResult> results) {
     public ConnectReport {
         seeds = List.copyOf(seeds);
         nodes = List.copyOf(nodes);
         denied = List.copyOf(denied);
         unproven = List.copyOf(unproven);
+        results = List.copyOf(results);
     }
 
     /** Whether at least one seed gave a usable answer. */

@@ -377,6 +377,10 @@ public record ConnectionSettings(
                     .map(read -> new SshSettings(read.host, read.port, "", "", "", true));
         }
 
+        public SshSettings withKnownHosts(String file) {
+            return new SshSettings(host, port, user, keyFile, file, isProxy);
+        }
+
         /** The text that {@link #parse} reads; empty for no tunnel. */
         public String server() {
             String address =

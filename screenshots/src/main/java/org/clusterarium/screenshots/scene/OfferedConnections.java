@@ -12,6 +12,7 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeTestResult;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.topology.ClusterNode;
@@ -76,7 +77,10 @@ final class OfferedConnections implements Connections {
                 routes,
                 List.of(new Permission("cluster|links", Permission.Purpose.WATCH)),
                 false,
-                List.of()));
+                List.of(),
+                answers.stream()
+                        .map(seed -> new NodeTestResult(seed.seed().withoutBus(), Optional.empty(), true))
+                        .toList()));
     }
 
     @Override

@@ -1,5 +1,9 @@
 package org.clusterarium.views.control;
 
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -9,8 +13,10 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
 /**
@@ -46,6 +52,24 @@ public final class DialogForm extends GridPane {
         control.textProperty().bindBidirectional(value);
         setHgrow(control, Priority.ALWAYS);
         return field(name, control);
+    }
+
+    /**
+     * Adds the path of a file, with a button that chooses it. Returns the label and the row of both controls.
+     *
+     * @param chooser asks the user for a file; empty if the user cancels
+     */
+    public List<Node> file(String name, StringProperty path, Supplier<Optional<Path>> chooser) {
+        TextField field = new TextField();
+        Label label = text(name, field, path);
+        Button choose = button("choose", () -> chooser.get().ifPresent(file -> path.set(file.toString())));
+        choose.setId(id(name + "-choose"));
+        choose.setMinWidth(USE_PREF_SIZE);
+        choose.setAccessibleText(choose.getText() + " " + label.getText());
+        HBox row = Parts.row("dialog-file", field, choose);
+        HBox.setHgrow(field, Priority.ALWAYS);
+        add(row, 1, getRowIndex(label));
+        return List.of(label, row);
     }
 
     /** Adds a drop-down whose items have the texts {@code <name>.<VALUE>}, and returns its label. */

@@ -93,7 +93,8 @@ final class ConnectionDialogs extends StackPane {
     /** Returns the connect dialog's model, and creates its view on first use so that the window starts faster. */
     private Optional<ConnectViewModel> withView() {
         if (connectView.isEmpty()) {
-            connectView = connect.map(model -> new ConnectView(model, texts));
+            connectView = connect.map(model -> new ConnectView(
+                    model, texts, () -> window.keyFileChooser().get().get()));
             connectView.ifPresent(made -> getChildren().add(0, made));
         }
         return connect;

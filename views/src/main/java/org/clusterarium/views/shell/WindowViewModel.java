@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -65,6 +66,7 @@ public final class WindowViewModel {
     private final ObjectProperty<Optional<Deployment>> compared = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<Consumer<List<Path>>>> droppedFiles =
             new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Supplier<Optional<Path>>> keyFileChooser = new SimpleObjectProperty<>(Optional::empty);
     private final ObjectProperty<Optional<Consumer<Plan>>> savePlan = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<InvestigationView.Saver>> saveTable =
             new SimpleObjectProperty<>(Optional.empty());
@@ -356,6 +358,11 @@ public final class WindowViewModel {
     /** The handler of files dropped onto the window; set by the application, empty while it accepts none. Must not block. */
     public ObjectProperty<Optional<Consumer<List<Path>>>> droppedFiles() {
         return droppedFiles;
+    }
+
+    /** Asks the user for a certificate or key file; set by the application. */
+    public ObjectProperty<Supplier<Optional<Path>>> keyFileChooser() {
+        return keyFileChooser;
     }
 
     /** Saves a plan as a file; set by the application, empty while unavailable. Must not block. */

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.clusterarium.app.engine.connect.HttpProxies;
 import org.jspecify.annotations.Nullable;
 
 /** Single HTTP requests with limits of time and size. Messages name only the host, because the rest of an address may be a token. */

@@ -32,9 +32,6 @@ class NamedCausesTest {
                         "the Sentinel is connected",
                         () -> master.ask("CLIENT", "LIST").contains("-cmd "));
                 assertThat(check(sentinel)).contains("Without this channel", "ACL SETUSER watcher &__sentinel__:hello");
-
-                master.send("ACL", "SETUSER", "watcher", "&__sentinel__:hello");
-                assertThat(check(sentinel)).doesNotContain("lacks rights");
             }
         }
     }

@@ -46,6 +46,7 @@ public final class ConnectForm {
     private final BooleanProperty ssh = new SimpleBooleanProperty();
     private final StringProperty sshServer = new SimpleStringProperty("");
     private final StringProperty sshKeyFile = new SimpleStringProperty("");
+    private final StringProperty knownHostsFile = new SimpleStringProperty("");
     private final StringProperty sshPassword = new SimpleStringProperty("");
     private final StringProperty proxy = new SimpleStringProperty("");
     private final StringProperty addressMap = new SimpleStringProperty("");
@@ -79,6 +80,7 @@ public final class ConnectForm {
         proxy.set(server.isProxy() ? server.server() : "");
         passwordCommand.set(settings.login().command());
         sshKeyFile.set(server.keyFile());
+        knownHostsFile.set(server.knownHostsFile());
         sshPassword.set("");
         knownAddresses = settings.addressMap();
         addressMap.set(AddressMapText.of(knownAddresses));
@@ -181,6 +183,7 @@ public final class ConnectForm {
     private SshSettings sshSettings() {
         if (ssh.get()) {
             return SshSettings.parse(sshServer.get().strip(), fileName(sshKeyFile))
+                    .map(server -> server.withKnownHosts(fileName(knownHostsFile)))
                     .orElseThrow(() -> new IllegalArgumentException(texts.get("problem.ssh")));
         }
         return proxy.get().isBlank()
@@ -265,6 +268,10 @@ public final class ConnectForm {
     /** The SSH server, as {@code [user@]host[:port]}. */
     public StringProperty sshServer() {
         return sshServer;
+    }
+
+    public StringProperty knownHostsFile() {
+        return knownHostsFile;
     }
 
     public StringProperty sshKeyFile() {

@@ -1,10 +1,15 @@
 package org.clusterarium.views.wizard.connect;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.event.EventTarget;
 import javafx.scene.Node;
@@ -38,6 +43,7 @@ public final class ConnectView extends StackPane {
 
     private final ConnectViewModel viewModel;
     private final Messages texts;
+    private final Supplier<Optional<Path>> chooser;
     private final DialogForm form;
     private final VBox report = Parts.column("dialog-report");
     private final DetailsScroll scroll;
@@ -46,7 +52,9 @@ public final class ConnectView extends StackPane {
     /** The field that gets the focus when the form is there. */
     private Node first = seeds;
 
-    public ConnectView(ConnectViewModel viewModel, Messages texts) {
+    /** @param chooser asks the user for a certificate or key file */
+    public ConnectView(ConnectViewModel viewModel, Messages texts, Supplier<Optional<Path>> chooser) {
+        this.chooser = chooser;
         this.viewModel = viewModel;
         this.texts = texts;
         form = new DialogForm("connect", texts::get);
@@ -143,9 +151,9 @@ public final class ConnectView extends StackPane {
                         viewModel.form().sentinelPassword()));
         showWhile(more, form.check("tls", viewModel.form().tls()));
         ObservableValue<Boolean> tls = more.and(viewModel.form().tls());
-        detail(tls, form.text("ca", new TextField(), viewModel.form().caFile()));
-        detail(tls, form.text("certificate", new TextField(), viewModel.form().certificateFile()));
-        detail(tls, form.text("key", new TextField(), viewModel.form().keyFile()));
+        file(tls, "ca", viewModel.form().caFile());
+        file(tls, "certificate", viewModel.form().certificateFile());
+        file(tls, "key", viewModel.form().keyFile());
         detail(tls, form.text("serverName", new TextField(), viewModel.form().serverName()));
         detail(
                 tls,
@@ -156,7 +164,8 @@ public final class ConnectView extends StackPane {
         showWhile(more, form.check("ssh", viewModel.form().ssh()));
         ObservableValue<Boolean> ssh = more.and(viewModel.form().ssh());
         detail(ssh, form.text("sshServer", new TextField(), viewModel.form().sshServer()));
-        detail(ssh, form.text("sshKey", new TextField(), viewModel.form().sshKeyFile()));
+        file(ssh, "sshKey", viewModel.form().sshKeyFile());
+        file(ssh, "knownHosts", viewModel.form().knownHostsFile());
         detail(
                 ssh,
                 form.text("sshPassword", new PasswordField(), viewModel.form().sshPassword()));
@@ -202,9 +211,29 @@ public final class ConnectView extends StackPane {
         icon.getStyleClass().add(line.good() ? "dialog-good" : "dialog-bad");
         Label text = new Label(line.text());
         text.setWrapText(true);
-        HBox.setHgrow(text, Priority.ALWAYS);
+
         text.setMinHeight(USE_PREF_SIZE);
-        return Parts.row("dialog-line", icon, text);
+        Node[] stages = line.stages().stream().map(ConnectView::stage).toArray(Node[]::new);
+        VBox lines = new VBox(text, Parts.row("connect-stages", stages));
+        HBox.setHgrow(lines, Priority.ALWAYS);
+        return Parts.row("dialog-line", icon, lines);
+    }
+
+    private static Node stage(ConnectViewModel.StageMark stage) {
+        Label mark = Parts.fixedLabel(stage.name(), "connect-stage");
+        mark.getStyleClass().add(stage.outcome().name().toLowerCase(Locale.ROOT));
+        mark.setGraphic(new FontIcon(
+                switch (stage.outcome()) {
+                    case PASSED -> "mdi2c-check";
+                    case FAILED -> "mdi2c-close";
+                    case UNKNOWN -> "mdi2m-minus";
+                }));
+        mark.setAccessibleText(stage.description());
+        return mark;
+    }
+
+    private void file(ObservableValue<Boolean> section, String name, StringProperty path) {
+        form.file(name, path, chooser).forEach(part -> showWhile(section, part));
     }
 
     /** Shows a field only while its section is switched on. */

@@ -13,6 +13,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
+import org.clusterarium.model.deployment.NodeTestResult;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -25,7 +26,22 @@ import org.clusterarium.views.words.Messages;
 /** The model of the connection dialog: its form, the result of the connection test, and whether it is open. Use on the window's thread. */
 public final class ConnectViewModel {
     /** One line of the connection test's report. */
-    public record Line(boolean good, String text) {}
+    public record Line(boolean good, String text, List<StageMark> stages) {
+        public Line {
+            stages = List.copyOf(stages);
+        }
+
+        Line(boolean good, String text) {
+            this(good, text, List.of());
+        }
+    }
+
+    /**
+     * A stage of the connection to a node.
+     *
+     * @param description the name and the outcome in words, for screen readers
+     */
+    public record StageMark(String name, NodeTestResult.Outcome outcome, String description) {}
 
     private final Connections connections;
     private final Messages texts;
@@ -199,7 +215,7 @@ public final class ConnectViewModel {
 
     private void show(ConnectReport report) {
         form.addProposedAddresses(report);
-        lines.set(words.lines(report));
+        lines.set(words.lines(report, form.tls().get()));
         List<TroubleKind> troubles = report.seeds().stream()
                 .flatMap(seed -> seed.trouble().stream())
                 .map(Trouble::kind)

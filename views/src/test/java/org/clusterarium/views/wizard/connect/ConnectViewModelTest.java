@@ -19,6 +19,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.Connections;
+import org.clusterarium.model.deployment.NodeTestResult;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.Trouble;
@@ -26,7 +27,10 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConnectViewModelTest {
     private static final NodeAddress SEED = new NodeAddress("localhost", 6380, 0);
@@ -168,7 +172,7 @@ class ConnectViewModelTest {
     @Test
     void anAliasAProxyAndAPasswordCommandSurviveTheForm() {
         for (SshSettings tunnel : List.of(
-                SshSettings.parse("jump", "").orElseThrow(),
+                SshSettings.parse("jump", "").orElseThrow().withKnownHosts("office_hosts"),
                 SshSettings.parseProxy("[::1]:1080").orElseThrow())) {
             ConnectionSettings shop = ConnectionSettings.to("shop", List.of(SEED))
                     .withSsh(tunnel)
@@ -229,10 +233,34 @@ class ConnectViewModelTest {
         assertThat(desk.opened).isEmpty();
 
         ConnectReport known = desk.answer;
-        desk.answer = new ConnectReport(known.shape(), known.seeds(), known.nodes(), known.denied(), true, List.of());
+        desk.answer = new ConnectReport(
+                known.shape(), known.seeds(), known.nodes(), known.denied(), true, List.of(), known.results());
         dialog.connect();
         assertThat(desk.opened).hasSize(1);
         assertThat(created).containsExactly("localhost:6380");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNKNOWN_HOST, 'name: failed; port: unknown; TLS: unknown; login: unknown; rights: unknown'",
+        "REFUSED, 'name: passed; port: failed; TLS: unknown; login: unknown; rights: unknown'",
+        "TLS_WRONG_NAME, 'name: passed; port: passed; TLS: failed; login: unknown; rights: unknown'",
+        "LOST, 'name: passed; port: passed; TLS: unknown; login: unknown; rights: unknown'",
+        "WRONG_PASSWORD, 'name: passed; port: passed; TLS: passed; login: failed; rights: unknown'",
+        "SSH_LOGIN, 'name: unknown; port: unknown; TLS: unknown; login: unknown; rights: unknown'",
+        ", 'name: passed; port: passed; TLS: passed; login: passed; rights: failed'"
+    })
+    void theTestTellsHowFarANodeCame(@Nullable TroubleKind trouble, String stages) {
+        desk.answer = report(Optional.ofNullable(trouble));
+        dialog.openNew();
+        dialog.form().seeds().set("localhost:6380");
+        dialog.form().tls().set(true);
+
+        dialog.test();
+
+        assertThat(dialog.lines().get().getFirst().stages())
+                .extracting(ConnectViewModel.StageMark::description)
+                .containsExactly(stages.split("; "));
     }
 
     private static ConnectReport report(Optional<TroubleKind> trouble) {
@@ -247,7 +275,9 @@ class ConnectViewModelTest {
                 List.of(new NodeRoute(NODE, new NodeAddress("172.17.0.2", 6379, 0), Optional.of(SEED))),
                 List.of(new Permission("cluster|info", Permission.Purpose.WATCH)),
                 false,
-                List.of());
+                List.of(),
+                List.of(new NodeTestResult(
+                        SEED.withoutBus(), trouble.map(kind -> new Trouble(SEED, kind, "", 0)), true)));
     }
 
     /** Answers every trial in the same way. */

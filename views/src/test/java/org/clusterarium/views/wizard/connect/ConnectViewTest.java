@@ -2,10 +2,13 @@ package org.clusterarium.views.wizard.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -27,8 +30,7 @@ class ConnectViewTest {
         StackPane window = new StackPane();
         Stage stage = FxStage.show(window, Theme.DARK, 1280, 800);
         FxStage.onFx(() -> {
-            window.getChildren()
-                    .add(new ConnectView(asking, Messages.of(ConnectView.class, "Connect", Locale.ENGLISH)));
+            window.getChildren().add(view(asking));
             asking.openSaved(ConnectionSettings.to("shop", List.of(NodeAddress.of("localhost", 6380))));
         });
         FxStage.settle(stage, () -> {});
@@ -40,8 +42,7 @@ class ConnectViewTest {
     /** With TLS and a tunnel the form is higher than the window. */
     @Test
     void theResultOfATestAndTheAddressAreBothVisibleWithALongForm() {
-        ConnectView view =
-                FxStage.onFx(() -> new ConnectView(dialog, Messages.of(ConnectView.class, "Connect", Locale.ENGLISH)));
+        ConnectView view = FxStage.onFx(() -> view(dialog));
         Stage stage = FxStage.show(view, Theme.DARK, 1280, 660);
         FxStage.onFx(() -> {
             dialog.openNew();
@@ -61,6 +62,36 @@ class ConnectViewTest {
         assertThat(bounds(view, "#connect-seeds").getMinY())
                 .isGreaterThan(bounds(view, ".dialog-title").getMaxY());
         FxStage.onFx(stage::close);
+    }
+
+    @Test
+    void eachFileFieldHasAButtonThatFillsIt() {
+        ConnectView view = FxStage.onFx(() -> view(dialog));
+        Stage stage = FxStage.show(view, Theme.DARK, 1280, 720);
+        FxStage.onFx(dialog::openNew);
+        FxStage.settle(stage, () -> {});
+
+        for (String field : List.of(
+                "#connect-ca", "#connect-certificate", "#connect-key", "#connect-sshKey", "#connect-knownHosts")) {
+            FxStage.onFx(() -> ((Button) view.lookup(field + "-choose")).fire());
+        }
+
+        ConnectForm form = dialog.form();
+        assertThat(List.of(
+                        form.caFile().get(),
+                        form.certificateFile().get(),
+                        form.keyFile().get(),
+                        form.sshKeyFile().get(),
+                        form.knownHostsFile().get()))
+                .containsOnly("chosen.pem");
+        FxStage.onFx(stage::close);
+    }
+
+    private static ConnectView view(ConnectViewModel model) {
+        return new ConnectView(
+                model,
+                Messages.of(ConnectView.class, "Connect", Locale.ENGLISH),
+                () -> Optional.of(Path.of("chosen.pem")));
     }
 
     private static Bounds bounds(Node view, String selector) {

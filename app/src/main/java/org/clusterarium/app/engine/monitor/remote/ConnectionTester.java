@@ -3,7 +3,9 @@ package org.clusterarium.app.engine.monitor.remote;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,6 +31,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.NodeTestResult;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -37,6 +40,7 @@ import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.topology.Shape;
 
 /** Tests connection settings once, without keeping a session. It finds out what the seeds are, which nodes exist, and where each is reachable. */
@@ -139,6 +143,8 @@ public final class ConnectionTester {
                                 view.nodes().size() == 1 && view.assignedSlots().isEmpty());
         NodeLocations found = NodeLocations.of(
                 Survey.MappedSurvey.atAnnouncedAddresses(gateway.forPolling(), answers, settings.addressMap()));
+        // before the guesses, whose failures concern no node
+        List<Trouble> ofNodes = troubles.now();
         AddressGuess guess = new AddressGuess(gateway.forPolling(), asked);
         // guess addresses only if nodes are reached elsewhere: otherwise a silent member is dead, and neighbouring
         // ports must not get the password
@@ -150,7 +156,29 @@ public final class ConnectionTester {
                 denied,
                 isClusterUncreated,
                 gateway.servers()
-                        .unproven(answers.stream().map(NodeObservation::address).toList()));
+                        .unproven(answers.stream().map(NodeObservation::address).toList()),
+                results(seeds, ofNodes, ways, sentinelReports));
+    }
+
+    /** How far each seed and each other node came. A node that answers at another address is not listed again with the address that it announces. */
+    private List<NodeTestResult> results(
+            List<SeedAnswer> seeds, List<Trouble> ofNodes, List<NodeRoute> routes, SentinelReports sentinelReports) {
+        Map<NodeAddress, Optional<Trouble>> others = new TreeMap<>(NodeAddress.BY_HOST_AND_PORT);
+        ofNodes.forEach(
+                trouble -> others.put(trouble.node(), Optional.of(ClientCertificate.explain(trouble, settings.tls()))));
+        routes.stream().filter(NodeRoute::isMapped).map(NodeRoute::announced).forEach(others::remove);
+        Stream.concat(
+                        routes.stream().flatMap(route -> route.reachable().stream()),
+                        sentinelReports.all().stream()
+                                .filter(SentinelReport::answers)
+                                .map(sentinel -> gateway.routes().reachable(sentinel.address())))
+                .forEach(address -> others.put(address, Optional.empty()));
+        seeds.forEach(seed -> others.remove(seed.seed()));
+        return Stream.concat(
+                        seeds.stream().map(seed -> Map.entry(seed.seed(), seed.trouble())), others.entrySet().stream())
+                .map(node -> new NodeTestResult(
+                        node.getKey().withoutBus(), node.getValue(), troubles.hasDenied(node.getKey())))
+                .toList();
     }
 
     private List<NodeAddress> reachable(SentinelReports sentinelReports) {

@@ -20,6 +20,7 @@ public final class NodeTroubles implements ExchangeListener {
     private final LongSupplier nowMicros;
     private final Map<NodeAddress, Trouble> troubles = new ConcurrentHashMap<>();
     private final Set<String> denied = new ConcurrentSkipListSet<>();
+    private final Set<NodeAddress> denying = ConcurrentHashMap.newKeySet();
 
     public NodeTroubles(LongSupplier nowMicros) {
         this.nowMicros = nowMicros;
@@ -60,6 +61,11 @@ public final class NodeTroubles implements ExchangeListener {
         return List.copyOf(denied);
     }
 
+    /** Whether this node has denied a command to this user. */
+    public boolean hasDenied(NodeAddress node) {
+        return denying.contains(node.withoutBus());
+    }
+
     @Override
     public void answered(Exchange exchange, NodeReply reply) {
         NodeAddress node = exchange.node().withoutBus();
@@ -86,6 +92,7 @@ public final class NodeTroubles implements ExchangeListener {
         switch (kind) {
             case NO_PERMISSION -> {
                 denied.add(exchange.command().aclName());
+                denying.add(node);
                 clearTrouble(node, exchange);
             }
             case OTHER -> clearTrouble(node, exchange);

@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.monitor.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +28,7 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.NodeTestResult;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
@@ -54,6 +56,27 @@ class ConnectionTesterTest {
             assertThat(trouble(settings(closed), password("nobody", "x"))).contains(TroubleKind.NO_PERMISSION);
             assertThat(trouble(settings(open), password("", "sesame"))).contains(TroubleKind.PASSWORD_NOT_WANTED);
             assertThat(trouble(settings(open), SecretSupplier.NONE)).isEmpty();
+        }
+    }
+
+    @Test
+    void aNodeBehindTheSeedHasItsOwnResult() {
+        try (RedisProcess master = RedisProcess.start();
+                RedisProcess replica = RedisProcess.start(
+                        "--requirepass",
+                        "sesame",
+                        "--replicaof",
+                        master.address().host(),
+                        "" + master.address().port())) {
+            Await.until(
+                    "the replica is online",
+                    () -> master.ask("INFO", "replication").contains("online"));
+
+            assertThat(test(settings(master), SecretSupplier.NONE).results())
+                    .extracting(NodeTestResult::address, result -> result.outcome(NodeTestResult.Stage.LOGIN))
+                    .containsExactly(
+                            tuple(master.address().withoutBus(), NodeTestResult.Outcome.PASSED),
+                            tuple(replica.address().withoutBus(), NodeTestResult.Outcome.FAILED));
         }
     }
 

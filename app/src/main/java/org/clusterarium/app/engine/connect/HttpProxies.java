@@ -1,4 +1,4 @@
-package org.clusterarium.app.engine.history;
+package org.clusterarium.app.engine.connect;
 
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
@@ -26,7 +26,7 @@ public final class HttpProxies {
 
     /** The way of a request, with the login that the proxy may ask for. */
     public record Route(Proxy proxy, Optional<PasswordAuthentication> login) {
-        static final Route DIRECT = new Route(Proxy.NO_PROXY, Optional.empty());
+        public static final Route DIRECT = new Route(Proxy.NO_PROXY, Optional.empty());
 
         /** The end of an error message, which names the proxy; empty without one. */
         public String description() {
