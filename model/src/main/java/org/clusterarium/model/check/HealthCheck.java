@@ -58,6 +58,7 @@ public final class HealthCheck {
             findings.addAll(checkState(observation, merged));
             findings.addAll(MembershipCheck.check(observation.views(), merged));
             findings.addAll(MembershipCheck.addresses(observation, merged));
+            findings.addAll(EndpointCheck.check(observation.facts()));
         }
         if (merged.has(Capability.EPOCHS)) {
             findings.addAll(SlotCheck.epochs(observation, merged));

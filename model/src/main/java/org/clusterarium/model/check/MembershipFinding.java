@@ -157,6 +157,25 @@ public sealed interface MembershipFinding extends Finding {
     @WireName("NetworkCut")
     record NetworkCut(String hosts) implements MembershipFinding {}
 
+    /** Clients are sent to a host name that does not lead to the node from this computer. Clients may use another name server, so this proves no outage. */
+    @Judgement(area = Area.MEMBERS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("EndpointFails")
+    record EndpointFails(NodeId node, String endpoint, String reason) implements MembershipFinding {}
+
+    /** This computer reaches none of the host names to which clients are sent. The endpoint is one of them. */
+    @Judgement(area = Area.MEMBERS, state = HealthState.HEALTHY, remedy = Remedy.REPAIR)
+    @WireName("EndpointsUnchecked")
+    record EndpointsUnchecked(String endpoint, String reason) implements MembershipFinding {}
+
+    /** These nodes run on another computer, and announce a loopback address. Only clients on their own computer can follow a redirect. */
+    @Judgement(area = Area.MEMBERS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("LoopbackAnnounced")
+    record LoopbackAnnounced(List<NodeId> nodes) implements MembershipFinding {
+        public LoopbackAnnounced {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
     /** Clients of a cluster are sent to host names, and these nodes have none: their clients get a question mark as the address. */
     @Judgement(area = Area.MEMBERS, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
     @WireName("HostnamesMissing")

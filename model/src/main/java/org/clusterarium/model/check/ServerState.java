@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.ClientEndpoint;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -56,6 +57,7 @@ public record ServerState(
      * @param config whether this user can run CONFIG
      * @param logins of the users that clients can log in as
      * @param replicaLogin of the server itself at a master
+     * @param endpoint to which clients of this cluster node are sent; empty if it needs no check
      */
     public record Probes(
             long maxMemoryBytes,
@@ -66,7 +68,8 @@ public record ServerState(
             Optional<RepeatedImport> repeatedImport,
             ConfigAccess config,
             UserLogins logins,
-            ReplicaLogin replicaLogin) {
+            ReplicaLogin replicaLogin,
+            Optional<ClientEndpoint> endpoint) {
         public Probes {
             obstacles = Set.copyOf(obstacles);
         }
@@ -111,6 +114,10 @@ public record ServerState(
 
     public ReplicaLogin replicaLogin() {
         return probes.map(Probes::replicaLogin).orElse(ReplicaLogin.UNKNOWN);
+    }
+
+    Optional<ClientEndpoint> endpoint() {
+        return probes.flatMap(Probes::endpoint);
     }
 
     /** The state of a server that has only answered INFO. */

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.Sighting;
 
@@ -119,6 +121,20 @@ public interface ClusterGateway extends AutoCloseable {
 
     /** Reports what a node lists, so that the gateway knows which addresses may get the password, and which server to expect at each. */
     default void reportListing(NodeAddress node, Listing listing) {}
+
+    /** Finds out from a cluster node whether clients are sent to the host names in its view. Connections to other members should wait for the stage, which never fails. */
+    default CompletionStage<Void> learnEndpoints(NodeAddress node, ClusterTopology view) {
+        return CompletableFuture.completedStage(null);
+    }
+
+    /**
+     * Tries the host name that a cluster node announces. Can block for one connection.
+     *
+     * @return empty if clients are not sent to a name, or the user has mapped the node to another address
+     */
+    default Optional<ClientEndpoint> namedEndpoint(ClusterNode self) {
+        return Optional.empty();
+    }
 
     /** The server that this address has led to, for work that may go on in another process. Empty if its identity is not proven. */
     default Optional<Sighting> sighting(NodeAddress node) {

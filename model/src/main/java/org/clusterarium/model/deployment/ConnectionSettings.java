@@ -304,7 +304,7 @@ public record ConnectionSettings(
      *
      * @param caFile PEM file of the trusted authorities; empty for the authorities that Java trusts
      * @param certificateFile PEM file of the client's certificate
-     * @param keyFile PEM file of its private key, PKCS#8, not encrypted
+     * @param keyFile PEM file of its private key, not encrypted
      * @param serverName sent as SNI, and accepted in the certificate beside the host of the address; may be empty
      */
     public record TlsSettings(

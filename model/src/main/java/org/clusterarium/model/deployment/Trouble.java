@@ -111,6 +111,10 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
 
         /** The kind of an error reply ({@code server.c}, {@code acl.c}, {@code networking.c}). */
         public static TroubleKind ofError(String message) {
+            // first, because its text also says that no password is set
+            if (message.startsWith("DENIED")) {
+                return PROTECTED_MODE;
+            }
             if (message.startsWith("NOAUTH")
                     || message.contains("HELLO must be called with the client already authenticated")) {
                 return PASSWORD_NEEDED;
@@ -124,9 +128,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
             if (message.startsWith("NOPERM")) {
                 return NO_PERMISSION;
             }
-            if (message.startsWith("DENIED")) {
-                return PROTECTED_MODE;
-            }
+
             if (message.startsWith("LOADING")) {
                 return LOADING;
             }

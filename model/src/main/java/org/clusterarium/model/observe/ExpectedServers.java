@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -111,6 +112,38 @@ public final class ExpectedServers {
             unlisted.remove(key);
             expected.computeIfPresent(key, (same, known) -> objects(report, address, known.server()) ? null : known);
         }
+    }
+
+    /**
+     * The cluster node at this address, if it is known by a host name. The node's own word counts, or else that of most members, because the password goes to
+     * that name.
+     */
+    public synchronized Optional<ClusterNode> namedMember(NodeAddress address) {
+        String key = address.hostAndPort();
+        List<ClusterNode> listed = reports.values().stream()
+                .flatMap(report -> report.memberAt(key).stream())
+                .toList();
+        Predicate<Predicate<ClusterNode>> mostSay =
+                claim -> 2 * listed.stream().filter(claim).count() > listed.size();
+        return Optional.ofNullable(reports.get(key))
+                .flatMap(own -> own.listing().view().myself())
+                .filter(self -> named.contains(key)
+                        || self.address().hostAndPort().equals(key)
+                                && !mostSay.test(other -> !other.id().equals(self.id())))
+                .or(() -> listed.stream()
+                        .filter(node -> mostSay.test(other -> other.hostname().equals(node.hostname())))
+                        .findFirst())
+                .filter(node -> !node.hostname().isEmpty());
+    }
+
+    /** Whether the user has typed this address. */
+    public synchronized boolean isNamed(NodeAddress address) {
+        return named.contains(address.hostAndPort());
+    }
+
+    /** Whether a member lists a node with this id. */
+    public synchronized boolean isListed(ServerIdentity shown) {
+        return reports.values().stream().anyMatch(report -> shown.isMemberBy(report.listing()));
     }
 
     /** The commands with which the server at this address proves its identity. */

@@ -38,7 +38,9 @@ public record NodeLocations(Map<NodeId, ClusterNode> members, Map<NodeId, NodeAd
     public boolean isInOtherNetwork() {
         return !found.isEmpty()
                 && members.values().stream()
-                        .noneMatch(node -> found.containsKey(node.id()) && isAt(node, found.get(node.id())));
+                        .noneMatch(node -> found.containsKey(node.id())
+                                && (isAt(node, found.get(node.id()))
+                                        || node.namedAddress().equals(Optional.of(found.get(node.id())))));
     }
 
     /** Whether some member could not be reached at any address. */

@@ -98,9 +98,10 @@ public final class NodeReader {
                 .thenCompose(
                         replies -> settings.refresh(replies.get(2), address).thenApply(any -> replies))
                 .thenCompose(replies -> observation(address, replies, before, askedMicros))
-                .thenApply(found -> {
+                .thenCompose(found -> {
                     found.ifPresent(observation -> gateway.reportListing(address, observation.listing()));
-                    return found;
+                    ClusterTopology view = found.map(NodeObservation::view).orElse(ClusterTopology.EMPTY);
+                    return gateway.learnEndpoints(address, view).thenApply(_ -> found);
                 })
                 .exceptionally(failure -> reportFailure(address, failure));
     }

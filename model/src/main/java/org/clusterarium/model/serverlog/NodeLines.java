@@ -12,13 +12,23 @@ final class NodeLines {
             "([0-9a-f]{40}) \\S+ \\S+ (?:[0-9a-f]{40}|-) \\d+ \\d+ \\d+ (?:dis)?connected(?: (?:\\d+(?:-\\d+)?|\\[\\d+-[<>]-[0-9a-f]{40}]))*+");
 
     private static final Pattern BEGINNING = Pattern.compile("[0-9a-f]{40} \\S*:\\d+@\\d");
+    private static final Pattern ONLY_SLOTS = Pattern.compile("[\\h>]*[\\d-][-\\d\\h]*");
     private static final Pattern BLANKS = Pattern.compile("\\h+");
     private static final int MAX_NODES = 10_000;
 
     private final Map<String, String> byId = new LinkedHashMap<>();
+    private boolean isAfterNode;
     private Optional<LogQuote> firstBroken = Optional.empty();
 
     void read(String line, String file, long number) {
+        // the line was wrapped among its slots, perhaps inside a number
+        if (isAfterNode
+                && firstBroken.isEmpty()
+                && ONLY_SLOTS.matcher(line).matches()
+                && line.chars().anyMatch(Character::isDigit)) {
+            firstBroken = Optional.of(new LogQuote(file, number, line));
+        }
+        isAfterNode = false;
         if (byId.size() >= MAX_NODES || !line.contains("connected") && line.indexOf('@') < 0) {
             return;
         }
@@ -29,6 +39,7 @@ final class NodeLines {
             byId.putIfAbsent(node.group(1), node.group());
             isWhole = true;
         }
+        isAfterNode = isWhole;
         if (!isWhole && firstBroken.isEmpty() && BEGINNING.matcher(words).find()) {
             firstBroken = Optional.of(new LogQuote(file, number, line));
         }

@@ -49,6 +49,11 @@ public record ClusterNode(
         return address.host().isEmpty() ? id.shortForm() : address.hostAndPort();
     }
 
+    /** Its announced host name with its client port; empty if it announces no name. */
+    public Optional<NodeAddress> namedAddress() {
+        return hostname.isEmpty() ? Optional.empty() : Optional.of(new NodeAddress(hostname, address.port(), 0));
+    }
+
     public boolean has(NodeFlag flag) {
         return flags.contains(flag);
     }

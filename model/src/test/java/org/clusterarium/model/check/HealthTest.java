@@ -32,7 +32,7 @@ class HealthTest {
             """,
             HealthState.AT_RISK,
             """
-            SentinelsDisagree
+            SentinelsDisagree EndpointFails LoopbackAnnounced
             ClientsAlmostFull CopiesHidden FewMasters NoAutomaticFailover NoSpareReplica ReplicaLacksUsers ReplicaNeedsReplicas ReplicationLoop
             AddressLost ConfigurationDiffers CopyRepeats DiskRefused ImportRepeats OperationUnfinished ReplicaMissing UnlistedMaster
             ReplicaLacksKeys ReplicaTooOld ReplicaTooSmall DownAfterShort EpochCollision FewSentinels
@@ -54,7 +54,7 @@ class HealthTest {
             """,
             HealthState.HEALTHY,
             """
-            EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved SettingsHidden OutsiderCopies ReplicaBesideMaster
+            EndpointsUnchecked EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved SettingsHidden OutsiderCopies ReplicaBesideMaster
             ReplicasShareHost SlotsUneven ProviderFailsOver OtherProduct SentinelRightsHidden
             """);
 

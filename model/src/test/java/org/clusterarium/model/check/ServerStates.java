@@ -38,6 +38,7 @@ public final class ServerStates {
                         Optional.empty(),
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
                         UserLogins.UNKNOWN,
-                        ReplicaLogin.UNKNOWN));
+                        ReplicaLogin.UNKNOWN,
+                        Optional.empty()));
     }
 }

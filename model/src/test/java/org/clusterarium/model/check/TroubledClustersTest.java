@@ -306,7 +306,8 @@ class TroubledClustersTest {
                         Optional.empty(),
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
                         UserLogins.UNKNOWN,
-                        ReplicaLogin.UNKNOWN));
+                        ReplicaLogin.UNKNOWN,
+                        Optional.empty()));
         ClusterObservation half = observation(views(open, Set.of()), Map.of(id(4), hiding), Map.of());
         assertThat(HealthCheck.check(half)).contains(new SlotFinding.KeysHidden(id(4), 500));
         assertThat(fix(half).steps()).startsWith(new PlanStep.MoveSlots(new SlotMove(id(0), id(4), slot)));
@@ -342,7 +343,8 @@ class TroubledClustersTest {
                                 Optional.empty(),
                                 ServerState.ConfigAccess.NOT_FORBIDDEN,
                                 UserLogins.UNKNOWN,
-                                ReplicaLogin.UNKNOWN))));
+                                ReplicaLogin.UNKNOWN,
+                                Optional.empty()))));
         ClusterPicture picture = new ClusterPicture(HEALTHY, Map.of(), facts, SlotFigures.UNKNOWN);
         assertThat(stops(
                         picture,

@@ -216,7 +216,8 @@ class OddRepairsTest {
                         Optional.empty(),
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
                         UserLogins.UNKNOWN,
-                        ReplicaLogin.UNKNOWN)));
+                        ReplicaLogin.UNKNOWN,
+                        Optional.empty())));
         ClusterObservation shared =
                 new ClusterObservation(views(replica, Set.of()), Map.of(), new TreeMap<>(facts), Map.of(), Map.of());
         assertThat(FixPlanner.plan(new FixRequest(shared, SlotHoldings.NONE, Set.of()))

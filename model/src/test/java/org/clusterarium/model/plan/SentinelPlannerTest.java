@@ -421,7 +421,8 @@ class SentinelPlannerTest {
                 Optional.empty(),
                 ServerState.ConfigAccess.NOT_FORBIDDEN,
                 new UserLogins(Map.of(), needsPassword, false, WriteRights.UNKNOWN),
-                ReplicaLogin.UNKNOWN));
+                ReplicaLogin.UNKNOWN,
+                Optional.empty()));
         ClusterPicture picture = new ClusterPicture(
                 seen.topology(), seen.hosts(), Map.of(server(9), master), seen.figures(), seen.watching());
         return PlanPreview.of(

@@ -362,7 +362,8 @@ class PlanPreviewTest {
                         Optional.empty(),
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
                         UserLogins.of(settings),
-                        ReplicaLogin.of(settings)));
+                        ReplicaLogin.of(settings),
+                        Optional.empty()));
     }
 
     private static ServerState holding(long keys, String replication) {

@@ -113,6 +113,15 @@ class MixedLogsTest {
         assertThat(report.gaps()).anyMatch(LogGap.NodeLineBroken.class::isInstance);
     }
 
+    @Test
+    void soIsALineThatIsWrappedAmongItsSlots() {
+        NodeLines lines = new NodeLines();
+        lines.read("a".repeat(40) + " 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-100 200-3", "nodes", 1);
+        lines.read("00 5000-6000", "nodes", 2);
+
+        assertThat(lines.firstBroken()).contains(new LogQuote("nodes", 2, "00 5000-6000"));
+    }
+
     private static List<String> start(int process, String time, int port) {
         return Stream.of(
                         line(process, time + ".500", "oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo"),

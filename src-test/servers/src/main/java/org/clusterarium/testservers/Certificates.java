@@ -6,10 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Throw-away certificates made by openssl; skips the test where it is not installed. */
 public final class Certificates {
+    /** How long a certificate is valid, unless a test says otherwise. */
+    static final int DAYS = 365;
+
     private final Path folder;
 
     private Certificates(Path folder) {
@@ -29,7 +33,7 @@ public final class Certificates {
                 "ec_paramgen_curve:P-256",
                 "-nodes",
                 "-days",
-                "2",
+                "" + DAYS,
                 "-subj",
                 "/CN=Test CA",
                 "-keyout",
@@ -37,7 +41,7 @@ public final class Certificates {
                 "-out",
                 "ca.crt");
         for (String name : names) {
-            certificates.sign(name, 2);
+            certificates.sign(name, DAYS);
         }
         return certificates;
     }
@@ -53,9 +57,12 @@ public final class Certificates {
     }
 
     /** Makes or replaces the certificate for a name; it has expired if the number of days is negative. */
-    public void sign(String name, int days) {
+    public void sign(String name, int days, String... otherNames) {
         try {
-            Files.writeString(folder.resolve(name + ".ext"), "subjectAltName=DNS:" + name + "\n");
+            Files.writeString(
+                    folder.resolve(name + ".ext"),
+                    Stream.concat(Stream.of(name), Stream.of(otherNames))
+                            .collect(Collectors.joining(",DNS:", "subjectAltName=DNS:", "\n")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

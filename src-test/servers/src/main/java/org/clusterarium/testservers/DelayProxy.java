@@ -26,7 +26,7 @@ public final class DelayProxy implements AutoCloseable {
     private static final byte[] END = {};
 
     private final ServerSocket listening;
-    private final int target;
+    private final NodeAddress target;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicLong roundTrips = new AtomicLong();
     private volatile long oneWayNanos;
@@ -36,10 +36,15 @@ public final class DelayProxy implements AutoCloseable {
 
     /** Listens on a loopback port, and passes on to another. */
     public DelayProxy(int port, int target, Duration roundTrip) {
+        this(NodeAddress.of("127.0.0.1", port), NodeAddress.of("127.0.0.1", target), roundTrip);
+    }
+
+    /** Listens on any address of this computer. */
+    public DelayProxy(NodeAddress address, NodeAddress target, Duration roundTrip) {
         this.target = target;
         this.oneWayNanos = roundTrip.toNanos() / 2;
         try {
-            this.listening = new ServerSocket(port, 200, InetAddress.getLoopbackAddress());
+            this.listening = new ServerSocket(address.port(), 200, InetAddress.getByName(address.host()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -52,7 +57,7 @@ public final class DelayProxy implements AutoCloseable {
     }
 
     public NodeAddress address() {
-        return NodeAddress.of("127.0.0.1", listening.getLocalPort());
+        return NodeAddress.of(listening.getInetAddress().getHostAddress(), listening.getLocalPort());
     }
 
     /** Changes the distance, also for open connections. */
@@ -86,7 +91,7 @@ public final class DelayProxy implements AutoCloseable {
         Socket far;
         try {
             near.setTcpNoDelay(true);
-            far = new Socket(InetAddress.getLoopbackAddress(), target);
+            far = new Socket(target.host(), target.port());
         } catch (IOException down) {
             near.close();
             return;

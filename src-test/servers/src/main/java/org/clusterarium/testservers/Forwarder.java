@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
 
 /** A loopback port that passes each connection on to the next of some servers, as a load balancer does. The servers can be exchanged, as behind a port forward. */
 public final class Forwarder implements AutoCloseable {
@@ -18,12 +19,17 @@ public final class Forwarder implements AutoCloseable {
     private final AtomicInteger connections = new AtomicInteger();
     private final AtomicInteger requestsLeft = new AtomicInteger(Integer.MAX_VALUE);
     private volatile List<NodeAddress> servers;
+    private volatile @Nullable InetAddress source;
     private volatile Runnable exchange = () -> {};
 
     public Forwarder(List<NodeAddress> servers) {
+        this(NodeAddress.of("127.0.0.1", FreePorts.next(1)), servers);
+    }
+
+    Forwarder(NodeAddress address, List<NodeAddress> servers) {
         this.servers = servers;
         try {
-            listening = new ServerSocket(FreePorts.next(1), 200, InetAddress.getLoopbackAddress());
+            listening = new ServerSocket(address.port(), 200, InetAddress.getByName(address.host()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -31,7 +37,13 @@ public final class Forwarder implements AutoCloseable {
     }
 
     public NodeAddress address() {
-        return NodeAddress.of("127.0.0.1", listening.getLocalPort());
+        return NodeAddress.of(listening.getInetAddress().getHostAddress(), listening.getLocalPort());
+    }
+
+    /** Connects to the servers from this local IP address, so that they take the client for another machine. */
+    public Forwarder from(String ip) {
+        source = InetAddress.ofLiteral(ip);
+        return this;
     }
 
     /** Sends new connections to another server, and keeps the open ones. */
@@ -64,7 +76,7 @@ public final class Forwarder implements AutoCloseable {
         List<NodeAddress> now = servers;
         NodeAddress target = now.get(connections.getAndIncrement() % now.size());
         try {
-            Socket server = new Socket(target.host(), target.port());
+            Socket server = new Socket(target.host(), target.port(), source, 0);
             sockets.addAll(List.of(client, server));
             Thread.startVirtualThread(() -> pass(client, server, true));
             Thread.startVirtualThread(() -> pass(server, client, false));

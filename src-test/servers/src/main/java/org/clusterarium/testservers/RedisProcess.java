@@ -245,12 +245,20 @@ public final class RedisProcess implements AutoCloseable {
 
     /** Starts the server again, with more options for this run only. */
     public void startAgainWith(String... options) {
-        startAgainAs(setup.command().get(0), options);
+        startAgainAs(program(), options);
+    }
+
+    private String program() {
+        return setup.command().stream()
+                .filter(word -> !word.equals("env") && !word.contains("="))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void startAgainAs(String program, String... options) {
         List<String> command = new ArrayList<>(setup.command());
-        command.set(0, program);
+        // a program that sets variables may stand before the server
+        command.set(command.indexOf(program()), program);
         command.addAll(List.of(options));
         process = spawn(command, setup.log());
         awaitConnections();

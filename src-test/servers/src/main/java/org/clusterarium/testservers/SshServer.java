@@ -22,7 +22,8 @@ public final class SshServer implements AutoCloseable {
     private final int port = FreePorts.next(1);
     private final Process process;
 
-    private SshServer(Path home, String alias, String clientOption, List<String> options) throws IOException {
+    private SshServer(Path home, String alias, String clientOption, List<String> options, List<String> launcher)
+            throws IOException {
         Needed.that(Files.isExecutable(SSHD), "sshd is missing: install openssh-server");
         if (IS_ROOT) {
             // the service makes this folder, without which sshd does not start as root
@@ -59,12 +60,14 @@ public final class SshServer implements AutoCloseable {
                         + "\n");
         // ssh refuses a configuration that the group may write
         Files.setPosixFilePermissions(client.resolve("config"), PosixFilePermissions.fromString("rw-------"));
-        process = new ProcessBuilder(
-                        SSHD.toString(),
-                        "-D",
-                        "-e",
-                        "-f",
-                        Files.write(folder.resolve("config"), config).toString())
+        List<String> command = new ArrayList<>(launcher);
+        command.addAll(List.of(
+                SSHD.toString(),
+                "-D",
+                "-e",
+                "-f",
+                Files.write(folder.resolve("config"), config).toString()));
+        process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();
@@ -73,12 +76,16 @@ public final class SshServer implements AutoCloseable {
 
     /** @param options lines of sshd_config */
     public static SshServer start(Path home, String alias, String... options) throws IOException {
-        return new SshServer(home, alias, "", List.of(options));
+        return new SshServer(home, alias, "", List.of(options), List.of());
     }
 
-    /** Starts a server whose alias leads through the server with the alias {@code jump}. */
-    public static SshServer startBehind(String jump, Path home, String alias) throws IOException {
-        return new SshServer(home, alias, "ProxyJump " + jump, List.of());
+    /**
+     * Starts a server whose alias leads through the server with the alias {@code jump}.
+     *
+     * @param launcher the words before its command, such as {@link ProductionServers#withNames}
+     */
+    public static SshServer startBehind(String jump, Path home, String alias, String... launcher) throws IOException {
+        return new SshServer(home, alias, "ProxyJump " + jump, List.of(), List.of(launcher));
     }
 
     /** Makes a key pair, and returns the file of the private key. */

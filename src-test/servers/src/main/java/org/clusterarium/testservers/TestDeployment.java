@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeReply;
@@ -51,7 +52,7 @@ public final class TestDeployment implements AutoCloseable {
             for (int i = 0; i < masters + replicas; i++) {
                 cluster.add(program, port + i, CLUSTER, options);
             }
-            cluster.formCluster(masters);
+            formCluster(cluster.servers, masters, RedisProcess::address);
         });
     }
 
@@ -94,7 +95,7 @@ public final class TestDeployment implements AutoCloseable {
     }
 
     /** A Sentinel lists a replica before it has connected to it and read its INFO. Until then, it would not promote that replica. */
-    private static void awaitLinkedReplicas(RedisProcess sentinel) {
+    static void awaitLinkedReplicas(RedisProcess sentinel) {
         Await.until(sentinel.address().hostAndPort() + " has read the INFO of all replicas", () -> {
             List<NodeReply> replicas =
                     sentinel.send("SENTINEL", "SLAVES", MASTER_NAME).items();
@@ -158,37 +159,39 @@ public final class TestDeployment implements AutoCloseable {
         servers.add(RedisProcess.startProgram(program, NodeAddress.of(RedisProcess.LOOPBACK, port), all));
     }
 
-    private void formCluster(int masters) {
+    /** @param onBus where the other nodes meet a server */
+    static void formCluster(List<RedisProcess> servers, int masters, Function<RedisProcess, NodeAddress> onBus) {
         servers.forEach(server -> awaitReply(server, "PONG", "PING"));
-        assignSlots(masters);
-        for (NodeAddress other : addresses().subList(1, servers.size())) {
-            expectOk(server(0), "CLUSTER", "MEET", other.host(), "" + other.port(), "" + other.busPort());
+        assignSlots(servers, masters);
+        for (NodeAddress other : servers.stream().skip(1).map(onBus).toList()) {
+            expectOk(servers.getFirst(), "CLUSTER", "MEET", other.host(), "" + other.port(), "" + other.busPort());
         }
         for (int i = masters; i < servers.size(); i++) {
-            String master = send(i % masters, "CLUSTER", "MYID").text().orElseThrow();
-            awaitReply(server(i), master, "CLUSTER", "NODES");
-            expectOk(server(i), "CLUSTER", "REPLICATE", master);
+            String master =
+                    servers.get(i % masters).send("CLUSTER", "MYID").text().orElseThrow();
+            awaitReply(servers.get(i), master, "CLUSTER", "NODES");
+            expectOk(servers.get(i), "CLUSTER", "REPLICATE", master);
         }
-        Await.until("the cluster is ok", () -> servers.stream().allMatch(this::isOk));
+        Await.until("the cluster is ok", () -> servers.stream().allMatch(server -> isOk(server, servers.size())));
     }
 
-    private void assignSlots(int masters) {
+    private static void assignSlots(List<RedisProcess> servers, int masters) {
         int share = HashSlot.COUNT / masters;
         for (int i = 0; i < masters; i++) {
             int last = i == masters - 1 ? HashSlot.COUNT - 1 : (i + 1) * share - 1;
             // servers before 7.0 have no ADDSLOTSRANGE
             Stream<String> slots = IntStream.rangeClosed(i * share, last).mapToObj(Integer::toString);
             expectOk(
-                    server(i),
+                    servers.get(i),
                     "CLUSTER",
                     Stream.concat(Stream.of("ADDSLOTS"), slots).toArray(String[]::new));
-            expectOk(server(i), "CLUSTER", "SET-CONFIG-EPOCH", "" + (i + 1));
+            expectOk(servers.get(i), "CLUSTER", "SET-CONFIG-EPOCH", "" + (i + 1));
         }
     }
 
-    private boolean isOk(RedisProcess server) {
+    private static boolean isOk(RedisProcess server, int nodes) {
         String info = server.send("CLUSTER", "INFO").exact();
-        return info.contains("cluster_state:ok") && info.contains("cluster_known_nodes:" + servers.size());
+        return info.contains("cluster_state:ok") && info.contains("cluster_known_nodes:" + nodes);
     }
 
     private static void awaitReply(RedisProcess server, String wanted, String name, String... arguments) {

@@ -101,7 +101,10 @@ final class FindingActions {
             when cluster.slotsOf(f.node()).isEmpty() -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.node()));
             case MembershipFinding.NotAsked _ -> showPage("connection");
             case MembershipFinding.SlowNode _ -> showPage("slowlog");
-            case MembershipFinding.BusPortClosed _, MembershipFinding.AddressShared _ -> configure("cluster-announce");
+            case MembershipFinding.BusPortClosed _,
+                    MembershipFinding.AddressShared _,
+                    MembershipFinding.EndpointFails _,
+                    MembershipFinding.LoopbackAnnounced _ -> configure("cluster-announce");
             case MembershipFinding.HostnamesMissing f ->
                 f.nodes().stream().findFirst().flatMap(node -> draft(node, "CONFIG SET cluster-announce-hostname", ""));
             default -> Optional.empty();

@@ -64,7 +64,8 @@ final class Damage {
                         Optional.empty(),
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
                         UserLogins.UNKNOWN,
-                        ReplicaLogin.UNKNOWN)));
+                        ReplicaLogin.UNKNOWN,
+                        Optional.empty())));
         return new ClusterSurvey(
                 whole.timeMicros(),
                 new ClusterObservation(seen.views(), seen.hosts(), facts, seen.currentEpochs(), seen.configuration()),

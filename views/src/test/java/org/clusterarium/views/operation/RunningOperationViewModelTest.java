@@ -350,7 +350,8 @@ class RunningOperationViewModelTest {
                 Optional.empty(),
                 ServerState.ConfigAccess.NOT_FORBIDDEN,
                 UserLogins.UNKNOWN,
-                ReplicaLogin.UNKNOWN));
+                ReplicaLogin.UNKNOWN,
+                Optional.empty()));
         ClusterObservation after = new ClusterObservation(
                 seen.observation().views(), Map.of(), Map.of(HOST02_6381, hiding), Map.of(), Map.of());
         port.showing(new ClusterSurvey(seen.timeMicros(), after, seen.picture(), SlotHoldings.NONE, seen.troubles()));

@@ -1,11 +1,6 @@
 package org.clusterarium.app.engine.connect;
 
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
@@ -42,11 +37,10 @@ public final class ClientCertificate {
     }
 
     private static Optional<Instant> expiry(String file) {
-        try (InputStream pem = new FileInputStream(file)) {
-            X509Certificate certificate =
-                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem);
-            return Optional.of(certificate.getNotAfter().toInstant());
-        } catch (IOException | CertificateException noCertificate) {
+        try {
+            return Optional.of(
+                    PemFiles.certificates(file).getFirst().getNotAfter().toInstant());
+        } catch (IOException noCertificate) {
             return Optional.empty();
         }
     }

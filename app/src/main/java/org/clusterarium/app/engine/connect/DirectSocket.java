@@ -85,12 +85,44 @@ public final class DirectSocket implements KeyWriter {
             List<NodeCommand> first,
             long timeoutMillis)
             throws IOException {
-        ExpectedServers.Search search = options.servers().search(node);
+        Endpoints.Dial dial = options.endpoints().dial(node);
         while (true) {
-            DirectSocket socket = loggedIn(options, node);
+            try {
+                return openAt(options, dial, greeting, first, timeoutMillis);
+            } catch (IOException e) {
+                boolean isUnexplained = !dial.wasReached()
+                        && ProtocolProbe.mayExplain(e, options.tls().enabled());
+                if (!dial.movesOn(
+                        isUnexplained
+                                ? ProtocolProbe.explain(options, dial.endpoint())
+                                        .orElse(e)
+                                : e)) {
+                    throw (IOException) dial.failure();
+                }
+            }
+        }
+    }
+
+    /** Asks the server at an endpoint who it is, whichever node that may be. Blocks. */
+    static ServerIdentity identify(GatewayOptions options, NodeAddress endpoint) throws IOException {
+        try (DirectSocket socket = loggedIn(options, endpoint, endpoint, "")) {
+            return socket.greet(ClientName.COMMANDS, ServerIdentity.QUESTIONS, List.of());
+        }
+    }
+
+    private static DirectSocket openAt(
+            GatewayOptions options,
+            Endpoints.Dial dial,
+            List<NodeCommand> greeting,
+            List<NodeCommand> first,
+            long timeoutMillis)
+            throws IOException {
+        NodeAddress node = dial.node();
+        while (true) {
+            DirectSocket socket = loggedIn(options, node, dial.endpoint(), dial.announcedName());
             try {
                 socket.timeout(timeoutMillis);
-                if (search.accepts(socket.greet(greeting, options.servers().questions(node), first))) {
+                if (dial.accepts(socket.greet(greeting, options.servers().questions(node), first))) {
                     return socket;
                 }
             } catch (IOException | RuntimeException e) {
@@ -101,19 +133,14 @@ public final class DirectSocket implements KeyWriter {
         }
     }
 
-    private static DirectSocket loggedIn(GatewayOptions options, NodeAddress node) throws IOException {
-        InetSocketAddress endpoint = await(options.route(node));
-        Socket socket = new Socket();
+    private static DirectSocket loggedIn(
+            GatewayOptions options, NodeAddress node, NodeAddress endpoint, String announcedName) throws IOException {
+        int timeout = (int) options.limits().connectTimeout().toMillis();
+        Socket socket = connected(options, endpoint, timeout);
         try {
-            socket.setTcpNoDelay(true);
-            InetSocketAddress resolved = endpoint.isUnresolved()
-                    ? new InetSocketAddress(endpoint.getHostString(), endpoint.getPort())
-                    : endpoint;
-            int timeout = (int) options.limits().connectTimeout().toMillis();
-            connect(socket, resolved, timeout);
-            socket.setSoTimeout(timeout);
-            DirectSocket direct =
-                    new DirectSocket(node, options.tls().enabled() ? secured(socket, node, resolved, options) : socket);
+            DirectSocket direct = new DirectSocket(
+                    node,
+                    options.tls().enabled() ? options.tlsMaterial().secured(socket, endpoint, announcedName) : socket);
             direct.timeout(timeout);
             direct.logIn(node, options.secrets());
 
@@ -132,24 +159,22 @@ public final class DirectSocket implements KeyWriter {
         }
     }
 
-    private static Socket secured(Socket socket, NodeAddress node, InetSocketAddress endpoint, GatewayOptions options)
-            throws IOException {
+    /** A TCP connection to an endpoint, with this timeout for connecting and for reading. */
+    static Socket connected(GatewayOptions options, NodeAddress endpoint, int timeoutMillis) throws IOException {
+        InetSocketAddress route = await(options.route(endpoint));
+        Socket socket = new Socket();
         try {
-            return TlsMaterial.secured(socket, node, options.tls());
-        } catch (SocketTimeoutException e) {
-            // a server without TLS treats the TLS handshake as the start of a command and waits for the rest
-            if (ProtocolProbe.speaksPlain(endpoint, options.limits().connectTimeout())) {
-                throw new TroubleException(TroubleKind.TLS_NOT_SPOKEN, String.valueOf(e.getMessage()));
-            }
-            throw e;
-        }
-    }
-
-    private static void connect(Socket socket, InetSocketAddress address, int timeoutMillis) throws IOException {
-        try {
-            socket.connect(address, timeoutMillis);
-        } catch (SocketTimeoutException e) {
-            throw new TroubleException(TroubleKind.TIMED_OUT, String.valueOf(e.getMessage()));
+            socket.setTcpNoDelay(true);
+            socket.connect(
+                    route.isUnresolved() ? new InetSocketAddress(route.getHostString(), route.getPort()) : route,
+                    timeoutMillis);
+            socket.setSoTimeout(timeoutMillis);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e instanceof SocketTimeoutException
+                    ? new TroubleException(TroubleKind.TIMED_OUT, String.valueOf(e.getMessage()))
+                    : e;
         }
     }
 

@@ -3,14 +3,12 @@ package org.clusterarium.app.engine.connect;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.nio.file.NoSuchFileException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
@@ -53,6 +51,7 @@ public final class FailureText {
     private static Optional<TroubleKind> kindOf(Throwable cause) {
         return switch (cause) {
             case TroubleException trouble -> Optional.of(trouble.kind());
+            case Endpoints.FailedEndpointsException all -> Optional.of(all.kind());
             case SocketTimeoutException late -> Optional.of(TroubleKind.NO_ANSWER);
             case RedisCommandTimeoutException late -> Optional.of(TroubleKind.NO_ANSWER);
             case TimeoutException late -> Optional.of(TroubleKind.NO_ANSWER);
@@ -69,8 +68,7 @@ public final class FailureText {
             case CertPathValidatorException untrusted -> Optional.of(TroubleKind.TLS_UNTRUSTED);
             case CertificateException wrong -> Optional.of(kindOfCertificateFailure(wrong));
             case SSLException tls -> Optional.of(kindOfTlsFailure(tls));
-            case FileNotFoundException missing -> Optional.of(TroubleKind.TLS_FILE);
-            case NoSuchFileException missing -> Optional.of(TroubleKind.TLS_FILE);
+
             default -> Optional.empty();
         };
     }
@@ -98,6 +96,9 @@ public final class FailureText {
         Throwable deepest = failure;
         while (deepest.getCause() != null) {
             deepest = deepest.getCause();
+        }
+        if (deepest instanceof Endpoints.FailedEndpointsException) {
+            return Failures.message(deepest);
         }
         return switch (kind) {
             case REFUSED -> "connection refused";

@@ -1,10 +1,7 @@
 package org.clusterarium.app.engine.connect;
 
-import java.io.File;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
@@ -12,7 +9,6 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
-import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.observe.ExpectedServers;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -23,7 +19,8 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param routes the initial address map
  * @param tunnel closed together with the gateway
  * @param listener is notified of every command
- * @param servers judges the identity that each connection shows
+ * @param endpoints chooses where to connect for each node
+ * @param tlsMaterial the files that {@code tls} names
  */
 public record GatewayOptions(
         ConnectionMode mode,
@@ -33,7 +30,8 @@ public record GatewayOptions(
         AddressMap routes,
         Tunnel tunnel,
         ExchangeListener listener,
-        ExpectedServers servers) {
+        Endpoints endpoints,
+        TlsMaterial tlsMaterial) {
     /** Options for a gateway that has reached no server yet. */
     public GatewayOptions(
             ConnectionMode mode,
@@ -43,7 +41,21 @@ public record GatewayOptions(
             AddressMap routes,
             Tunnel tunnel,
             ExchangeListener listener) {
-        this(mode, secrets, limits, tls, routes, tunnel, listener, new ExpectedServers(System::nanoTime));
+        this(
+                mode,
+                secrets,
+                limits,
+                tls,
+                routes,
+                tunnel,
+                listener,
+                new Endpoints(new ExpectedServers(System::nanoTime)),
+                new TlsMaterial(tls));
+    }
+
+    /** Judges the identity that each connection shows. */
+    ExpectedServers servers() {
+        return endpoints.servers();
     }
 
     /** Returns options for direct connections without TLS. */
@@ -54,37 +66,25 @@ public record GatewayOptions(
 
     /** Returns the socket address at which to reach the node. Fails with a {@link TroubleException} if the tunnel has no route, or a TLS file is unusable. */
     CompletionStage<InetSocketAddress> route(NodeAddress node) {
-        Optional<String> file = unusableTlsFile();
-        return file.isPresent()
-                ? CompletableFuture.failedFuture(new TroubleException(TroubleKind.TLS_FILE, file.get()))
-                : tunnel.route(node);
-    }
-
-    /** Returns the first TLS file that cannot be read, a key that is encrypted or not PKCS#8, or a certificate or key without the other. */
-    Optional<String> unusableTlsFile() {
-        for (String name : List.of(tls.caFile(), tls.certificateFile(), tls.keyFile())) {
-            if (!name.isEmpty() && !new File(name).canRead()) {
-                return Optional.of(name);
-            }
+        try {
+            tlsMaterial.requireUsable();
+        } catch (TroubleException unusable) {
+            return CompletableFuture.failedFuture(unusable);
         }
-        if (tls.enabled() && !tls.keyFile().isEmpty() && !TlsMaterial.hasReadableKey(tls.keyFile())) {
-            return Optional.of(tls.keyFile());
-        }
-        boolean isAlone = tls.certificateFile().isEmpty() != tls.keyFile().isEmpty();
-        return isAlone ? Optional.of(tls.certificateFile() + tls.keyFile()) : Optional.empty();
+        return tunnel.route(node);
     }
 
     GatewayOptions withSecrets(SecretSupplier newSecrets) {
-        return new GatewayOptions(mode, newSecrets, limits, tls, routes, tunnel, listener, servers);
+        return new GatewayOptions(mode, newSecrets, limits, tls, routes, tunnel, listener, endpoints, tlsMaterial);
     }
 
     /** Returns a copy that connects through the given tunnel. */
     public GatewayOptions through(Tunnel newTunnel) {
-        return new GatewayOptions(mode, secrets, limits, tls, routes, newTunnel, listener, servers);
+        return new GatewayOptions(mode, secrets, limits, tls, routes, newTunnel, listener, endpoints, tlsMaterial);
     }
 
     public GatewayOptions withListener(ExchangeListener newListener) {
-        return new GatewayOptions(mode, secrets, limits, tls, routes, tunnel, newListener, servers);
+        return new GatewayOptions(mode, secrets, limits, tls, routes, tunnel, newListener, endpoints, tlsMaterial);
     }
 
     /**

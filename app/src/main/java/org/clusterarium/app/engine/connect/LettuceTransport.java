@@ -15,7 +15,10 @@ import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.protocol.RedisCommand;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.DefaultClientResources;
+import io.lettuce.core.resource.NettyCustomizer;
 import io.lettuce.core.resource.SocketAddressResolver;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.HashedWheelTimer;
 import io.netty.util.Timer;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -33,6 +36,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.time.Time;
@@ -40,7 +44,6 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
-import org.clusterarium.model.observe.ExpectedServers;
 import org.clusterarium.model.observe.ServerIdentity;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -59,6 +62,10 @@ final class LettuceTransport implements Transport {
     private final RedisClient client;
     private final Map<String, NodeLink> links = new ConcurrentHashMap<>();
     private final Map<String, InetSocketAddress> endpoints = new ConcurrentHashMap<>();
+
+    /** The host name that the node at each endpoint announces, or an empty text. */
+    private final Map<String, String> announcedNames = new ConcurrentHashMap<>();
+
     private final ConnectLimiter connectLimiter = new ConnectLimiter(MAX_PARALLEL_CONNECTS);
     /** Nodes that were connected before: they need not wait behind those that never answered. */
     private final Set<String> reached = ConcurrentHashMap.newKeySet();
@@ -75,7 +82,7 @@ final class LettuceTransport implements Transport {
                 .ioThreadPoolSize(2)
                 .computationThreadPoolSize(2)
                 .socketAddressResolver(new RouteResolver(endpoints))
-                .nettyCustomizer(ReplyGuard.CUSTOMIZER)
+                .nettyCustomizer(new ChannelSetup())
                 .build();
         this.client = RedisClient.create(resources);
         client.setOptions(clientOptions(options));
@@ -97,8 +104,8 @@ final class LettuceTransport implements Transport {
                         .timeoutCommands(true)
                         .timeoutSource(new Timeout(options.limits()))
                         .build());
-        if (options.tls().enabled() && options.unusableTlsFile().isEmpty()) {
-            builder.sslOptions(TlsMaterial.options(options.tls()));
+        if (options.tls().enabled()) {
+            builder.sslOptions(options.tlsMaterial().options());
         }
         return builder.build();
     }
@@ -108,7 +115,7 @@ final class LettuceTransport implements Transport {
         NodeLink link = links.computeIfAbsent(
                 node.hostAndPort(),
                 address -> new NodeLink(
-                        () -> connect(node, options.servers().search(node)),
+                        () -> connect(options.endpoints().dial(node)),
                         reached.contains(address),
                         options.limits(),
                         System::nanoTime));
@@ -216,14 +223,34 @@ final class LettuceTransport implements Transport {
                 .awaitUninterruptibly(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     }
 
-    private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connect(
-            NodeAddress node, ExpectedServers.Search search) {
-        return options.route(node)
+    private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connect(Endpoints.Dial dial) {
+        return connectAt(dial)
+                .exceptionallyCompose(failure -> explained(dial, failure)
+                        .thenCompose(cause ->
+                                dial.movesOn(cause) ? connect(dial) : CompletableFuture.failedStage(dial.failure())));
+    }
+
+    private CompletionStage<Throwable> explained(Endpoints.Dial dial, Throwable failure) {
+        return dial.wasReached()
+                        || !ProtocolProbe.mayExplain(failure, options.tls().enabled())
+                ? CompletableFuture.completedStage(failure)
+                : CompletableFuture.supplyAsync(
+                        () -> ProtocolProbe.explain(options, dial.endpoint())
+                                .map(Throwable.class::cast)
+                                .orElse(failure),
+                        Time.REAL::startNative);
+    }
+
+    private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connectAt(Endpoints.Dial dial) {
+        NodeAddress node = dial.node();
+        NodeAddress target = dial.endpoint();
+        return options.route(target)
                 .thenCompose(endpoint -> HostResolver.resolved(endpoint, Time.REAL)
                         .orTimeout(2 * options.limits().connectTimeout().toMillis(), TimeUnit.MILLISECONDS))
                 .thenCompose(endpoint -> {
-                    endpoints.put(node.hostAndPort(), endpoint);
-                    return connectLimiter.take(reached.contains(node.hostAndPort()), () -> connectInTime(node));
+                    endpoints.put(key(target.host(), target.port()), endpoint);
+                    announcedNames.put(key(target.host(), target.port()), dial.announcedName());
+                    return connectLimiter.take(reached.contains(node.hostAndPort()), () -> connectInTime(target));
                 })
                 .thenApply(connection -> {
                     reached.add(node.hostAndPort());
@@ -231,14 +258,14 @@ final class LettuceTransport implements Transport {
                     return connection;
                 })
                 .thenCompose(connection -> logIn(node, connection)
-                        .thenCompose(done -> greet(node, connection, ClientName.COMMANDS, search))
+                        .thenCompose(done -> greet(node, connection, ClientName.COMMANDS, dial::accepts))
                         .whenComplete((isExpected, refused) -> {
                             if (refused != null || !isExpected) {
                                 connection.closeAsync();
                             }
                         })
                         .thenCompose(isExpected ->
-                                isExpected ? CompletableFuture.completedStage(connection) : connect(node, search)));
+                                isExpected ? CompletableFuture.completedStage(connection) : connectAt(dial)));
     }
 
     /** Like {@link DirectSocket#requireExpected}. */
@@ -247,7 +274,7 @@ final class LettuceTransport implements Transport {
         if (options.servers().isExpected(node, identities.getOrDefault(node.hostAndPort(), ServerIdentity.UNKNOWN))) {
             return CompletableFuture.completedStage(connection);
         }
-        return greet(node, connection, List.of(), options.servers().search(node))
+        return greet(node, connection, List.of(), options.servers().search(node)::accepts)
                 .thenCompose(isExpected -> isExpected
                         ? CompletableFuture.completedStage(connection)
                         : connection
@@ -282,7 +309,7 @@ final class LettuceTransport implements Transport {
             NodeAddress node,
             StatefulRedisConnection<byte[], byte[]> connection,
             List<NodeCommand> greeting,
-            ExpectedServers.Search search) {
+            IdentityCheck check) {
         List<NodeCommand> commands =
                 ClusterGateway.flat(List.of(greeting, options.servers().questions(node)));
         return exchange(connection, commands, replies -> {
@@ -290,7 +317,7 @@ final class LettuceTransport implements Transport {
                 ClientName.requireServed(reply);
             }
             ServerIdentity shown = ServerIdentity.of(replies.subList(greeting.size(), replies.size()));
-            if (!search.accepts(shown)) {
+            if (!check.accepts(shown)) {
                 return false;
             }
             identities.put(node.hostAndPort(), shown);
@@ -299,6 +326,10 @@ final class LettuceTransport implements Transport {
             }
             return true;
         });
+    }
+
+    private interface IdentityCheck {
+        boolean accepts(ServerIdentity shown) throws IOException;
     }
 
     private interface ReplyReader<T> {
@@ -340,9 +371,27 @@ final class LettuceTransport implements Transport {
                 .withLibraryName("")
                 .withLibraryVersion("");
         if (options.tls().enabled()) {
-            uri.withSsl(true).withVerifyPeer(TlsMaterial.verification(options.tls()));
+            uri.withSsl(true).withVerifyPeer(options.tlsMaterial().verification());
         }
         return uri.build();
+    }
+
+    private static String key(String host, int port) {
+        return host + ":" + port;
+    }
+
+    /** Completes each new channel. Lettuce has one name for SNI, but each node has its own. */
+    private final class ChannelSetup implements NettyCustomizer {
+        @Override
+        public void afterChannelInitialized(Channel channel) {
+            new ReplyGuard().addTo(channel.pipeline());
+            SslHandler tls = channel.pipeline().get(SslHandler.class);
+            if (tls != null) {
+                SSLEngine engine = tls.engine();
+                String name = announcedNames.getOrDefault(key(engine.getPeerHost(), engine.getPeerPort()), "");
+                engine.setSSLParameters(options.tlsMaterial().withServerName(engine.getSSLParameters(), name));
+            }
+        }
     }
 
     /** Gives lettuce the socket address of a node from the route that was determined just before. TLS still uses the node's own name. */
@@ -355,7 +404,7 @@ final class LettuceTransport implements Transport {
 
         @Override
         public SocketAddress resolve(RedisURI uri) {
-            InetSocketAddress endpoint = endpoints.get(uri.getHost() + ":" + uri.getPort());
+            InetSocketAddress endpoint = endpoints.get(key(uri.getHost(), uri.getPort()));
             return endpoint == null ? super.resolve(uri) : endpoint;
         }
     }

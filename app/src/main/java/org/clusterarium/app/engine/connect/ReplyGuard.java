@@ -1,10 +1,8 @@
 package org.clusterarium.app.engine.connect;
 
 import io.lettuce.core.protocol.RedisCommand;
-import io.lettuce.core.resource.NettyCustomizer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
@@ -26,20 +24,13 @@ import org.clusterarium.model.deployment.Trouble.TroubleException;
  */
 final class ReplyGuard extends SimpleChannelInboundHandler<ByteBuf> {
 
-    /** Adds a guard to each new connection, behind TLS. */
-    static final NettyCustomizer CUSTOMIZER = new NettyCustomizer() {
-        @Override
-        public void afterChannelInitialized(Channel channel) {
-            new ReplyGuard().addTo(channel.pipeline());
-        }
-    };
-
     private final RespReader reader = RespReader.withoutValues();
 
     /** The commands that were sent and may still wait for their reply, the oldest first. */
     private final Deque<RedisCommand<?, ?, ?>> pending = new ArrayDeque<>();
 
-    private void addTo(ChannelPipeline pipeline) {
+    /** Adds the guard to a new connection, behind TLS. */
+    void addTo(ChannelPipeline pipeline) {
         ChannelHandlerContext tls = pipeline.context(SslHandler.class);
         if (tls == null) {
             pipeline.addFirst(this);

@@ -20,6 +20,7 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.MemberTrust.Logins;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ClientEndpoint;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.CommandPolicy;
@@ -32,6 +33,8 @@ import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.deployment.Verdict;
 import org.clusterarium.model.observe.ExpectedServers;
 import org.clusterarium.model.plan.LockClaim;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.Sighting;
 
@@ -109,6 +112,11 @@ public final class ServerGateway implements SessionGateway {
     /** Which server each reachable address has led to. */
     public ExpectedServers servers() {
         return options.servers();
+    }
+
+    @Override
+    public NodeAddress lastEndpoint(NodeAddress reachable) {
+        return options.endpoints().lastUsed(reachable);
     }
 
     @Override
@@ -398,6 +406,21 @@ public final class ServerGateway implements SessionGateway {
         public void reportListing(NodeAddress node, Listing listing) {
             trust.recordView(reachable(node), listing.view(), listing.histories(), routes);
             options.servers().record(reachable(node), listing, routes);
+            if (isPolling && options.endpoints().hasMoved(node, listing.view())) {
+                hangUp(node);
+            }
+        }
+
+        @Override
+        public CompletionStage<Void> learnEndpoints(NodeAddress node, ClusterTopology view) {
+            return options.endpoints().learn(this, node, view);
+        }
+
+        @Override
+        public Optional<ClientEndpoint> namedEndpoint(ClusterNode self) {
+            boolean isMapped =
+                    !options.routes().reachable(self.id(), self.address()).equals(self.address());
+            return isMapped || closed ? Optional.empty() : options.endpoints().check(self, options);
         }
 
         @Override

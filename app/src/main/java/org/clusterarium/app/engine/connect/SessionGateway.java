@@ -24,6 +24,11 @@ public interface SessionGateway extends ClusterGateway, WorkGateway {
     /** Whether this reachable address has led to several servers, as that of a load balancer does. */
     boolean isBalanced(NodeAddress reachable);
 
+    /** The endpoint by which the node at this reachable address was last reached, which may be its host name. */
+    default NodeAddress lastEndpoint(NodeAddress reachable) {
+        return reachable;
+    }
+
     /** The gateway for viewing or changing single keys. */
     ClusterGateway onKeys();
 

@@ -2,82 +2,148 @@ package org.clusterarium.app.engine.connect;
 
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.SslVerifyMode;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import io.netty.util.NetUtil;
 import java.io.File;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings.Verification;
+import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.IpText;
+import org.jspecify.annotations.Nullable;
 
-/** Converts TLS settings into lettuce's options, and applies them to plain sockets. */
-final class TlsMaterial {
-    /** A chain of certificates can come before the key. */
-    private static final int MAX_KEY_FILE_BYTES = 1 << 18;
+/** The certificates and the key of a connection, for plain sockets and for lettuce. The files are read once, and again when they are renewed. Thread-safe. */
+public final class TlsMaterial {
+    private final TlsSettings tls;
+    private @Nullable Loaded loaded;
 
-    private TlsMaterial() {}
+    /** @param stamps the times and sizes of the files when they were read */
+    private record Loaded(
+            List<Long> stamps, KeyManagerFactory keys, TrustManagerFactory authorities, SSLContext context) {}
 
-    /** Whether the file has a PKCS#8 key without a password (RFC 7468, 10). With any other key, the server would seem to refuse the certificate. */
-    static boolean hasReadableKey(String file) {
-        if (!new File(file).isFile()) {
-            return false;
-        }
-        try (InputStream pem = new FileInputStream(file)) {
-            return new String(pem.readNBytes(MAX_KEY_FILE_BYTES), StandardCharsets.ISO_8859_1)
-                    .contains("BEGIN PRIVATE KEY");
-        } catch (IOException unreadable) {
-            return false;
+    TlsMaterial(TlsSettings tls) {
+        this.tls = tls;
+    }
+
+    /** @throws TroubleException if TLS is on, and a file is unusable */
+    void requireUsable() throws TroubleException {
+        if (tls.enabled()) {
+            load();
         }
     }
 
-    static SslOptions options(TlsSettings tls) {
-        SslOptions.Builder options = SslOptions.builder().jdkSslProvider();
+    private synchronized Loaded load() throws TroubleException {
+        List<Long> stamps = Stream.of(tls.caFile(), tls.certificateFile(), tls.keyFile())
+                .map(File::new)
+                .flatMap(file -> Stream.of(file.lastModified(), file.length()))
+                .toList();
+        if (loaded == null || !loaded.stamps().equals(stamps)) {
+            try {
+                KeyManagerFactory keys = keys();
+                TrustManagerFactory authorities = authorities();
+                SSLContext context = SSLContext.getInstance("TLS");
+                context.init(keys.getKeyManagers(), authorities.getTrustManagers(), null);
+                loaded = new Loaded(stamps, keys, authorities, context);
+            } catch (TroubleException unusable) {
+                throw unusable;
+            } catch (GeneralSecurityException | IOException e) {
+                throw new TroubleException(TroubleKind.TLS_FILE, Failures.message(e));
+            }
+        }
+        return loaded;
+    }
+
+    private KeyManagerFactory keys() throws GeneralSecurityException, IOException {
+        if (tls.certificateFile().isEmpty() != tls.keyFile().isEmpty()) {
+            throw PemFiles.unusable(
+                    tls.certificateFile() + tls.keyFile(),
+                    tls.keyFile().isEmpty() ? "needs its key file" : "needs its certificate file");
+        }
+        KeyStore store = emptyStore();
+        if (!tls.keyFile().isEmpty()) {
+            List<X509Certificate> chain = PemFiles.certificates(tls.certificateFile());
+            store.setKeyEntry(
+                    "client",
+                    PemFiles.key(tls.keyFile(), chain.getFirst()),
+                    new char[0],
+                    chain.toArray(X509Certificate[]::new));
+        }
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, new char[0]);
+        return keys;
+    }
+
+    private TrustManagerFactory authorities() throws GeneralSecurityException, IOException {
+        if (tls.verification() == Verification.NOTHING) {
+            return InsecureTrustManagerFactory.INSTANCE;
+        }
+        KeyStore store = null;
         if (!tls.caFile().isEmpty()) {
-            options.trustManager(new File(tls.caFile()));
+            store = emptyStore();
+            for (X509Certificate authority : PemFiles.certificates(tls.caFile())) {
+                store.setCertificateEntry("authority-" + store.size(), authority);
+            }
         }
-        if (!tls.certificateFile().isEmpty()) {
-            options.keyManager(new File(tls.certificateFile()), new File(tls.keyFile()), new char[0]);
-        }
-        if (hasSniName(tls)) {
-            options.sslParameters(() -> withSniName(new SSLParameters(), tls));
-        }
-        return options.build();
+        TrustManagerFactory authorities = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        authorities.init(store);
+        return authorities;
     }
 
-    /** The socket with TLS on it; the handshake has been made. */
-    static Socket secured(Socket plain, NodeAddress node, TlsSettings tls) throws IOException {
-        try {
-            SslContextBuilder context = options(tls).createSslContextBuilder();
-            if (tls.verification() == Verification.NOTHING) {
-                context.trustManager(InsecureTrustManagerFactory.INSTANCE);
-            }
-            SSLContext made = ((JdkSslContext) context.build()).context();
-            SSLSocket socket = (SSLSocket) made.getSocketFactory().createSocket(plain, node.host(), node.port(), true);
-            SSLParameters parameters = withSniName(socket.getSSLParameters(), tls);
-            if (tls.verification() == Verification.FULL) {
-                parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            }
-            socket.setSSLParameters(parameters);
-            socket.startHandshake();
-            return socket;
-        } catch (GeneralSecurityException e) {
-            throw new IOException(e);
-        }
+    /** It never leaves the memory. PKCS#12 would spend a tenth of a second on protecting the key. */
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        return store;
     }
 
-    static SslVerifyMode verification(TlsSettings tls) {
+    /** Lettuce's options, which take the files as they are at each connect. */
+    SslOptions options() {
+        return SslOptions.builder()
+                .jdkSslProvider()
+                .sslContext(context -> {
+                    try {
+                        Loaded now = load();
+                        context.keyManager(now.keys()).trustManager(now.authorities());
+                    } catch (TroubleException unusable) {
+                        throw new UncheckedIOException(unusable);
+                    }
+                })
+                .build();
+    }
+
+    /**
+     * The socket with TLS on it; the handshake has been made.
+     *
+     * @param announcedName see {@link #withServerName}
+     */
+    Socket secured(Socket plain, NodeAddress endpoint, String announcedName) throws IOException {
+        SSLSocket socket = (SSLSocket)
+                load().context().getSocketFactory().createSocket(plain, endpoint.host(), endpoint.port(), true);
+        SSLParameters parameters = withServerName(socket.getSSLParameters(), announcedName);
+        if (tls.verification() == Verification.FULL) {
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        }
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
+    }
+
+    SslVerifyMode verification() {
         return switch (tls.verification()) {
             case FULL -> SslVerifyMode.FULL;
             case CHAIN -> SslVerifyMode.CA;
@@ -85,14 +151,19 @@ final class TlsMaterial {
         };
     }
 
-    private static boolean hasSniName(TlsSettings tls) {
-        return !tls.serverName().isEmpty() && !NetUtil.isValidIpV4Address(tls.serverName());
-    }
-
-    /** Adds the name for SNI. */
-    private static SSLParameters withSniName(SSLParameters parameters, TlsSettings tls) {
-        if (hasSniName(tls)) {
-            parameters.setServerNames(List.of(new SNIHostName(tls.serverName())));
+    /**
+     * Sets the name for SNI. Java accepts a certificate for that name, or for the host of the endpoint.
+     *
+     * @param announcedName the node's host name, or empty; a name that the user has given comes first
+     */
+    SSLParameters withServerName(SSLParameters parameters, String announcedName) {
+        String name = tls.serverName().isEmpty() ? announcedName : tls.serverName();
+        if (!name.isEmpty() && !IpText.isAddress(name)) {
+            try {
+                parameters.setServerNames(List.of(new SNIHostName(name)));
+            } catch (IllegalArgumentException noDnsName) {
+                // containers can have names with an underscore, which SNI does not allow
+            }
         }
         return parameters;
     }

@@ -3,17 +3,11 @@ package org.clusterarium.app.engine.operation;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -31,15 +25,15 @@ public final class NodeRoutes {
     private final List<NodeId> members;
     private final List<NodeId> dead;
     private final SecretSupplier secrets;
-    private final PeerPorts ports;
+    private final PeerAddresses ports;
 
     /** @param newcomers nodes of the plan; those that the topology does not have are about to join, or were sent away */
     public NodeRoutes(ClusterTopology topology, List<PlannedNode> newcomers, SecretSupplier secrets) {
-        this(topology, newcomers, secrets, PeerPorts.AS_ANNOUNCED);
+        this(topology, newcomers, secrets, PeerAddresses.AS_ANNOUNCED);
     }
 
     /** @param ports by which the nodes send keys to each other */
-    NodeRoutes(ClusterTopology topology, List<PlannedNode> newcomers, SecretSupplier secrets, PeerPorts ports) {
+    NodeRoutes(ClusterTopology topology, List<PlannedNode> newcomers, SecretSupplier secrets, PeerAddresses ports) {
         this.ports = ports;
         newcomers.forEach(node -> addresses.put(node.id(), node.address()));
         // a node that has never met another does not know its own address
@@ -77,6 +71,11 @@ public final class NodeRoutes {
             throw new RefusedException(PlanObstacle.NO_SUCH_NODE, node);
         }
         return address;
+    }
+
+    /** The address at which the other nodes meet this one. */
+    public NodeAddress onBus(NodeId node) {
+        return ports.onBus(addressOf(node));
     }
 
     /** The MIGRATE command that sends keys from the source to this node, with the right port and credentials. */
@@ -119,77 +118,5 @@ public final class NodeRoutes {
 
     private static byte[] bytes(String word) {
         return word.getBytes(StandardCharsets.UTF_8);
-    }
-
-    /**
-     * Chooses the port for MIGRATE between two servers. A source uses TLS only if it has {@code tls-cluster}, regardless of how we connect.
-     * A MIGRATE to the wrong port waits for its timeout ({@code cluster.c}, migrateGetSocket).
-     */
-    static final class PeerPorts {
-        /** Uses the announced ports, without asking the servers. */
-        static final PeerPorts AS_ANNOUNCED = new PeerPorts(Map.of());
-
-        private static final List<NodeCommand> QUESTIONS = Stream.of(
-                        "tls-cluster", "port", "tls-port", "cluster-announce-port", "cluster-announce-tls-port")
-                .map(setting -> NodeCommand.of("CONFIG", "GET", setting))
-                .toList();
-
-        private final Map<String, Map<String, String>> settings;
-
-        private PeerPorts(Map<String, Map<String, String>> settings) {
-            this.settings = settings;
-        }
-
-        /** Queries the port settings of all nodes in parallel; pass the result to {@link #of}. */
-        static Map<String, CompletableFuture<List<NodeReply>>> ask(
-                ClusterGateway gateway, Collection<NodeAddress> nodes) {
-            Map<String, CompletableFuture<List<NodeReply>>> asked = new HashMap<>();
-            for (NodeAddress node : nodes) {
-                asked.computeIfAbsent(
-                        node.hostAndPort(),
-                        first -> ServerQuery.send(gateway, node, QUESTIONS).toCompletableFuture());
-            }
-            return asked;
-        }
-
-        /**
-         * Blocks until all servers have replied. If a server refuses CONFIG GET, the announced port is used.
-         *
-         * @throws RefusedException if a server does not reply
-         */
-        static PeerPorts of(Map<String, CompletableFuture<List<NodeReply>>> asked) {
-            Map<String, Map<String, String>> settings = new HashMap<>();
-            asked.forEach((node, replies) ->
-                    settings.put(node, ServerQuery.settings(ServerQuery.requireAnswers(node, replies.join()))));
-            return new PeerPorts(settings);
-        }
-
-        /**
-         * Where the source reaches the target.
-         *
-         * @param target as it announces itself
-         * @throws RefusedException if the target listens for no such connections
-         */
-        NodeAddress between(NodeAddress source, NodeAddress target) {
-            String encrypted =
-                    settings.getOrDefault(source.hostAndPort(), Map.of()).get("tls-cluster");
-            Map<String, String> ofTarget = settings.getOrDefault(target.hostAndPort(), Map.of());
-            if (encrypted == null || !ofTarget.containsKey("tls-port")) {
-                return target;
-            }
-            String kind = encrypted.equals("yes") ? "tls-port" : "port";
-            int port = number(ofTarget, kind);
-            if (port == 0) {
-                throw new RefusedException(
-                        PlanObstacle.NO_COMMON_PORT, source.hostAndPort(), target.hostAndPort(), kind, encrypted);
-            }
-            int announced = number(ofTarget, "cluster-announce-" + kind);
-            return new NodeAddress(target.host(), announced == 0 ? port : announced, target.busPort());
-        }
-
-        private static int number(Map<String, String> settings, String name) {
-            String value = settings.getOrDefault(name, "");
-            return value.matches("[0-9]{1,5}") ? Integer.parseInt(value) : 0;
-        }
     }
 }

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.monitor.survey.KeyFormat;
-import org.clusterarium.app.engine.operation.NodeRoutes.PeerPorts;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand.BigKeys;
 import org.clusterarium.model.operation.MoveConcurrency;
@@ -38,7 +37,7 @@ import org.clusterarium.model.topology.NodeId;
 public final class ServerCapabilities {
     /** No server was asked: every server has SETSLOT and MIGRATE. */
     public static final ServerCapabilities MINIMAL =
-            new ServerCapabilities(Map.of(), Set.of(), Map.of(), PeerPorts.AS_ANNOUNCED, MoveMethod.KEY_BY_KEY);
+            new ServerCapabilities(Map.of(), Set.of(), Map.of(), PeerAddresses.AS_ANNOUNCED, MoveMethod.KEY_BY_KEY);
 
     /** Maximum slots per atomic migration task. Each task forks its source once, and a pause discards what the task has sent. */
     private static final int SLOTS_PER_TASK = 4_096;
@@ -67,14 +66,14 @@ public final class ServerCapabilities {
     private final Map<NodeId, ServerFeatures> features;
     private final Set<NodeId> withOpenSlots;
     private final Map<NodeId, Long> roundTrips;
-    private final PeerPorts ports;
+    private final PeerAddresses ports;
     private final MoveMethod method;
 
     private ServerCapabilities(
             Map<NodeId, ServerFeatures> features,
             Set<NodeId> withOpenSlots,
             Map<NodeId, Long> roundTrips,
-            PeerPorts ports,
+            PeerAddresses ports,
             MoveMethod method) {
         this.method = method;
         this.ports = ports;
@@ -123,8 +122,8 @@ public final class ServerCapabilities {
                 source -> context.gateway()
                         .roundTripMicros(addresses.addressOf(source))
                         .toCompletableFuture()));
-        Map<String, CompletableFuture<List<NodeReply>>> ports =
-                PeerPorts.ask(context.gateway(), peers(routes, steps, addresses, now));
+        Map<NodeAddress, CompletableFuture<List<NodeReply>>> ports =
+                PeerAddresses.ask(context.gateway(), peers(routes, steps, addresses, now));
         ServerCapabilities asked = new ServerCapabilities(
                 ask(context, addresses, Stream.of(routes, fullSyncs, compared).flatMap(Set::stream)),
                 new TreeSet<>(now.nodes().stream()
@@ -134,7 +133,7 @@ public final class ServerCapabilities {
                 roundTrips.entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, one -> one.getValue().join())),
-                PeerPorts.of(ports),
+                PeerAddresses.of(context.gateway(), ports),
                 method);
         TargetReplicas replicas = new TargetReplicas(
                 context.gateway(), now, routes.stream().map(Route::target).toList());
@@ -146,7 +145,7 @@ public final class ServerCapabilities {
         return asked;
     }
 
-    /** The addresses of all servers that send or receive keys. */
+    /** The addresses of all servers that send or receive keys, or that another node meets. */
     private static Set<NodeAddress> peers(
             Set<Route> routes, List<PlanStep> steps, NodeRoutes addresses, ClusterTopology now) {
         Set<NodeAddress> peers = new LinkedHashSet<>();
@@ -154,6 +153,8 @@ public final class ServerCapabilities {
             if (step instanceof PlanStep.ImportKeys keys) {
                 peers.add(keys.source());
                 peers.addAll(masters(addresses, now));
+            } else if (step instanceof PlanStep.Meet meet) {
+                peers.add(addresses.addressOf(meet.other()));
             }
         }
         routes.forEach(route ->

@@ -8,7 +8,6 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import org.clusterarium.app.engine.monitor.survey.KeyFormat;
 import org.clusterarium.app.engine.monitor.survey.MasterProbes;
-import org.clusterarium.app.engine.operation.NodeRoutes.PeerPorts;
 import org.clusterarium.app.engine.operation.ServerCapabilities.Route;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -51,7 +50,7 @@ final class TransferChecks {
     }
 
     /** Refuses a step that the servers cannot carry out. Checked up front, so that it does not fail while a slot is open. */
-    void requireFeasible(PlanStep step, PeerPorts ports) {
+    void requireFeasible(PlanStep step, PeerAddresses ports) {
         if (step instanceof PlanStep.MoveSlots moved) {
             if (!servers.driver(moved.move()).isAtomic()) {
                 ports.between(

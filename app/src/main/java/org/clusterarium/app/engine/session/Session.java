@@ -227,9 +227,9 @@ public record Session(
                         || routes.reachable(node.id(), node.address())
                                 .hostAndPort()
                                 .equals(place)
-                        || new NodeAddress(node.hostname(), node.address().port(), 0)
-                                .hostAndPort()
-                                .equals(place)
+                        || node.namedAddress()
+                                .filter(named -> named.hostAndPort().equals(place))
+                                .isPresent()
                         || !text.isEmpty() && node.id().value().startsWith(text))
                 .map(ClusterNode::id)
                 .toList();

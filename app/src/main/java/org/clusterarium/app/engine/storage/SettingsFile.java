@@ -26,6 +26,11 @@ public final class SettingsFile {
     private static final String CONNECTIONS = "connections";
     private static final String LAST_DEPLOYMENT = "lastDeployment";
 
+    /** Files without a version are from before connections noted their passwords. {@link ConnectionJson} reads both. */
+    private static final String VERSION = "version";
+
+    private static final int CURRENT_VERSION = 2;
+
     private final Path file;
 
     public SettingsFile(Path file) {
@@ -90,6 +95,7 @@ public final class SettingsFile {
         ConnectionJson.unusable(json.path(CONNECTIONS)).stream()
                 .filter(one -> !names.contains(one.path("name").asString("")))
                 .forEach(connections::add);
+        json.put(VERSION, CURRENT_VERSION);
         json.set(CONNECTIONS, connections);
         if (settings.lastDeployment().isPresent()) {
             json.put(LAST_DEPLOYMENT, settings.lastDeployment().get());
@@ -122,7 +128,7 @@ public final class SettingsFile {
         Optional<String> last =
                 Optional.of(json.path(LAST_DEPLOYMENT).asString("")).filter(name -> !name.isEmpty());
         List<ConnectionSettings> connections = ConnectionJson.read(json.path(CONNECTIONS));
-        return new Settings(json.remove(List.of(CONNECTIONS, LAST_DEPLOYMENT)), last, connections);
+        return new Settings(json.remove(List.of(VERSION, CONNECTIONS, LAST_DEPLOYMENT)), last, connections);
     }
 
     private ObjectNode tree() throws IOException {

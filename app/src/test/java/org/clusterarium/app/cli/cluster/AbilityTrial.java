@@ -15,7 +15,6 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
-import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 
 /** Tries the commands of the program on real servers of one version, and reads the effect from the servers. */
@@ -35,17 +34,24 @@ final class AbilityTrial {
             "backup",
             "restore",
             "pair failover",
+            "Sentinel failover",
             "migrate from",
             "upgrade");
 
     private static final int KEYS = 40;
 
     private final TestServer version;
+    private final TrialSite site;
     private final Path folder;
     private final Map<String, String> failures = new LinkedHashMap<>();
     private final Commands commands;
 
     AbilityTrial(TestServer version, Path folder) {
+        this(version, folder, new TrialSite.Loopback(version));
+    }
+
+    AbilityTrial(TestServer version, Path folder, TrialSite site) {
+        this.site = site;
         this.version = version;
         this.folder = folder;
         commands = new Commands(folder);
@@ -53,22 +59,23 @@ final class AbilityTrial {
 
     /** Returns the output of each ability that did not work, by its name. */
     Map<String, String> failures() {
-        List<RedisProcess> nodes = Stream.generate(() -> RedisProcess.start(version, "--cluster-enabled", "yes"))
-                .limit(4)
-                .toList();
-        try {
+        try (site) {
+            List<RedisProcess> nodes =
+                    Stream.generate(site::clusterNode).limit(4).toList();
             onCluster(nodes);
-        } finally {
-            nodes.forEach(RedisProcess::close);
+            nodes.forEach(RedisProcess::kill);
+            onPair();
+            withSentinels();
+            upgradePair();
         }
-        onPair();
-        upgradePair();
         return failures;
     }
 
     private void onCluster(List<RedisProcess> nodes) {
         String first = at(nodes.get(0));
         RedisProcess spare = nodes.get(3);
+        // the first node leaves later
+        String seed = site.seed(nodes.subList(1, 3)).hostAndPort();
         attempt(
                 "create",
                 "cluster create " + first + " " + at(nodes.get(1)) + " " + at(nodes.get(2)) + " --yes",
@@ -81,38 +88,38 @@ final class AbilityTrial {
         }
         attempt(
                 "check",
-                "cluster check " + first + " --accept MasterWithoutReplica",
+                "cluster check " + seed + " --accept MasterWithoutReplica",
                 () -> commands.out().contains(KEYS + " keys"));
         look(nodes.get(0));
         attempt(
                 "add node",
-                "cluster add-node " + at(spare) + " " + first + " --replica --master-id " + first + " --yes",
+                "cluster add-node " + at(spare) + " " + seed + " --replica --master-id " + first + " --yes",
                 () -> spare.ask("INFO", "replication").contains("master_link_status:up"));
         attempt(
                 "config",
-                "cluster config " + first,
+                "cluster config " + seed,
                 () -> commands.out().startsWith("All nodes that answered have the same configuration"));
         long before = keys(nodes.subList(1, 2));
         attempt(
                 "reshard",
-                "cluster reshard " + first + " --from " + at(nodes.get(2)) + " --to " + at(nodes.get(1))
+                "cluster reshard " + seed + " --from " + at(nodes.get(2)) + " --to " + at(nodes.get(1))
                         + " --slots 2000 --yes",
                 () -> keys(nodes.subList(0, 3)) == KEYS && keys(nodes.subList(1, 2)) > before);
         attempt(
                 "failover",
-                "cluster failover " + first + " " + at(spare) + " --yes",
+                "cluster failover " + seed + " " + at(spare) + " --yes",
                 () -> spare.ask("INFO", "replication").contains("role:master"));
         attempt(
                 "remove node",
-                "cluster remove-node " + at(spare) + " " + first + " --yes",
+                "cluster remove-node " + seed + " " + first + " --yes",
                 () -> spare.ask("CLUSTER", "NODES").lines().count() == 3);
         Path backup = folder.resolve("backup");
         List<RedisProcess> masters = nodes.subList(1, 4);
-        attempt("backup", "cluster backup " + at(spare) + " " + backup + " --yes", () -> Files.isDirectory(backup));
+        attempt("backup", "cluster backup " + seed + " " + backup + " --yes", () -> Files.isDirectory(backup));
         masters.forEach(master -> master.send("FLUSHALL"));
         attempt(
                 "restore",
-                "cluster restore " + backup + " " + at(spare) + " --yes",
+                "cluster restore " + backup + " " + seed + " --yes",
                 () -> keys(masters) == KEYS
                         && masters.stream()
                                 .anyMatch(master -> master.send("TTL", "hash:1") instanceof NodeReply.Int left
@@ -144,66 +151,67 @@ final class AbilityTrial {
     }
 
     private void onPair() {
-        try (TestDeployment pair = TestDeployment.replicated(version, 1);
-                RedisProcess target = RedisProcess.start(TestServer.VALKEY_9)) {
-            RedisProcess old = pair.server(0);
-            RedisProcess young = pair.server(1);
-            AtomicLong acknowledged = new AtomicLong();
-            AtomicBoolean isDone = new AtomicBoolean();
-            Thread writer = Thread.ofPlatform().start(() -> write(old, acknowledged, isDone));
-            try {
-                Await.until("the client writes", () -> acknowledged.get() > 0);
-                attempt(
-                        "pair failover",
-                        "cluster failover " + at(old) + " " + at(young) + " --yes",
-                        () -> young.ask("INFO", "replication").contains("role:master"));
-            } finally {
-                isDone.set(true);
-                Await.until("the client has stopped", () -> !writer.isAlive());
-            }
-            String count = young.ask("GET", "count");
-            if (Long.parseLong(count) < acknowledged.get()) {
-                failures.put("pair failover", count + " of " + acknowledged + " writes");
-            }
+        List<RedisProcess> pair = site.pair();
+        RedisProcess target = site.target();
+        RedisProcess old = pair.get(0);
+        RedisProcess young = pair.get(1);
+        AtomicLong acknowledged = new AtomicLong();
+        AtomicBoolean isDone = new AtomicBoolean();
+        Thread writer = Thread.ofPlatform().start(() -> write(old, acknowledged, isDone));
+        try {
+            Await.until("the client writes", () -> acknowledged.get() > 0);
             attempt(
-                    "migrate from",
-                    "migrate " + at(young) + " " + at(target) + " --switch --yes --scripts-name-keys",
-                    () -> target.ask("GET", "count").equals(count));
+                    "pair failover",
+                    "cluster failover " + at(old) + " " + at(young) + " --yes",
+                    () -> young.ask("INFO", "replication").contains("role:master"));
+        } finally {
+            isDone.set(true);
+            Await.until("the client has stopped", () -> !writer.isAlive());
         }
+        String count = young.ask("GET", "count");
+        if (Long.parseLong(count) < acknowledged.get()) {
+            failures.put("pair failover", count + " of " + acknowledged + " writes");
+        }
+        attempt(
+                "migrate from",
+                "migrate " + at(young) + " " + at(target) + " --switch --yes --scripts-name-keys",
+                () -> target.ask("GET", "count").equals(count));
+    }
+
+    private void withSentinels() {
+        List<RedisProcess> pair = site.pair();
+        String sentinel = at(site.sentinels(pair.getFirst()).getFirst());
+        attempt(
+                "Sentinel failover",
+                "sentinel failover " + sentinel + " --yes",
+                () -> pair.getLast().ask("INFO", "replication").contains("role:master"));
     }
 
     /** Upgrades the replica and then the master to the newest version of their product. */
     private void upgradePair() {
         TestServer newest = version.name().startsWith("VALKEY") ? TestServer.VALKEY_9 : TestServer.REDIS_8_8;
         String number = newest == TestServer.VALKEY_9 ? "9.1" : "8.8";
-        try (TestDeployment pair = TestDeployment.replicated(version, 1)) {
-            List<RedisProcess> both = List.of(pair.server(1), pair.server(0));
-            pair.server(0).send("SET", "cart", "lamp");
-            pair.server(0).send("WAIT", "1", "10000");
-            Iterator<RedisProcess> waiting = both.iterator();
-            Operator operator = new Operator(commands::err, question -> {
-                RedisProcess server = waiting.next();
-                NodeAddress other = both.get(1 - both.indexOf(server)).address();
-                server.send("SAVE");
-                server.stop();
-                server.startAgain(newest, "--replicaof", other.host(), "" + other.port());
-                return "";
-            });
-            int status = commands.execute(
-                    operator,
-                    "cluster",
-                    "maintenance",
-                    at(pair.server(0)),
-                    "--node-by-node",
-                    "--to-version",
-                    number,
-                    "--yes");
-            if (status != 0
-                    || !both.stream()
-                            .allMatch(server -> server.ask("INFO", "server").contains("_version:" + number)
-                                    && server.ask("GET", "cart").equals("lamp"))) {
-                failures.put("upgrade", commands.said());
-            }
+        List<RedisProcess> both = site.pair().reversed();
+        RedisProcess master = both.getLast();
+        master.send("SET", "cart", "lamp");
+        master.send("WAIT", "1", "10000");
+        Iterator<RedisProcess> waiting = both.iterator();
+        Operator operator = new Operator(commands::err, question -> {
+            RedisProcess server = waiting.next();
+            NodeAddress other = site.address(both.get(1 - both.indexOf(server)));
+            server.send("SAVE");
+            server.stop();
+            server.startAgain(newest, "--replicaof", other.host(), "" + other.port());
+            return "";
+        });
+        int status = commands.execute(
+                operator,
+                words("cluster maintenance " + at(master) + " --node-by-node --to-version " + number + " --yes"));
+        if (status != 0
+                || !both.stream()
+                        .allMatch(server -> server.ask("INFO", "server").contains("_version:" + number)
+                                && server.ask("GET", "cart").equals("lamp"))) {
+            failures.put("upgrade", commands.said());
         }
     }
 
@@ -218,7 +226,7 @@ final class AbilityTrial {
     }
 
     private void attempt(String ability, String line, BooleanSupplier hasEffect) {
-        if (commands.execute(line.split(" ")) != 0 || !hasEffect.getAsBoolean()) {
+        if (commands.execute(words(line)) != 0 || !hasEffect.getAsBoolean()) {
             failures.put(ability, commands.said());
         }
     }
@@ -229,7 +237,12 @@ final class AbilityTrial {
                 .sum();
     }
 
-    private static String at(RedisProcess server) {
-        return server.address().hostAndPort();
+    private String[] words(String line) {
+        return Stream.concat(Stream.of(line.split(" ")), site.options().stream())
+                .toArray(String[]::new);
+    }
+
+    private String at(RedisProcess server) {
+        return site.address(server).hostAndPort();
     }
 }

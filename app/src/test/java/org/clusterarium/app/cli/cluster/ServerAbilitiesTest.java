@@ -22,6 +22,8 @@ import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The table of {@code docs/servers.md} comes from real runs. A run writes the rows that it has found to {@code target/servers.md}. */
 class ServerAbilitiesTest {
@@ -32,6 +34,26 @@ class ServerAbilitiesTest {
     @Tag("slow")
     void allOfThemWorkOnRedis60() {
         assertThat(new AbilityTrial(TestServer.REDIS_6, folder).failures()).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void allOfThemWorkWithNamesTlsAndABalancer() {
+        requireAllInProduction(TestServer.REDIS_7_4);
+    }
+
+    @ParameterizedTest
+    @Tag("nightly")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"REDIS_6", "REDIS_6_2", "REDIS_7_4"})
+    void andSoTheyDoOnEachVersionThatAnnouncesNames(TestServer version) {
+        requireAllInProduction(version);
+    }
+
+    private void requireAllInProduction(TestServer version) {
+        assertThat(new AbilityTrial(version, folder, new TrialSite.Production(folder, version)).failures())
+                .isEmpty();
     }
 
     @Test

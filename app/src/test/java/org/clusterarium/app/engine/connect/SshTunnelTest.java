@@ -10,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -20,8 +19,10 @@ import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -283,7 +284,14 @@ public class SshTunnelTest {
     }
 
     private static boolean answers(CompletionStage<InetSocketAddress> route) {
-        return ProtocolProbe.speaksPlain(route.toCompletableFuture().join(), Duration.ofSeconds(10));
+        InetSocketAddress local = route.toCompletableFuture().join();
+        try (DirectSocket socket = DirectSocket.open(
+                GatewayOptions.plain(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayOptions.GatewayLimits.REMOTE),
+                NodeAddress.of(local.getHostString(), local.getPort()))) {
+            return socket.ask(NodeCommand.of("PING")).answered();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static long reachable(RemoteSession session) {

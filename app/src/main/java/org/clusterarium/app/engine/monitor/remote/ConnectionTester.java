@@ -1,13 +1,10 @@
 package org.clusterarium.app.engine.monitor.remote;
 
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ClientCertificate;
 import org.clusterarium.app.engine.connect.ExchangeListener;
@@ -17,7 +14,6 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
-import org.clusterarium.app.engine.connect.ProtocolProbe;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.survey.AddressGuess;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
@@ -47,11 +43,10 @@ import org.clusterarium.model.topology.Shape;
 public final class ConnectionTester {
     private static final GatewayLimits LIMITS = new GatewayLimits(
             Duration.ofSeconds(3), Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofSeconds(30));
-    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     private final ConnectionSettings settings;
     private final ServerGateway gateway;
-    private final Tunnel tunnel;
+
     private final SecretSupplier secrets;
     private final SentinelSurvey sentinels;
     private final NodeTroubles troubles = new NodeTroubles(Time.REAL::nowMicros);
@@ -65,7 +60,7 @@ public final class ConnectionTester {
             Tunnel tunnel,
             ExchangeListener log) {
         this.settings = settings;
-        this.tunnel = tunnel;
+
         this.secrets = secrets;
         this.gateway = new ServerGateway(new GatewayOptions(
                 ConnectionMode.OBSERVE,
@@ -228,31 +223,7 @@ public final class ConnectionTester {
                 .filter(trouble -> trouble.node().hostAndPort().equals(seed.hostAndPort()))
                 .findFirst()
                 .orElseGet(() -> diagnoseSeed(seed));
-        return tlsMismatch(seed, known.kind())
-                .map(kind -> new Trouble(seed, kind, known.detail(), known.sinceMicros()))
-                .orElseGet(() -> ClientCertificate.explain(known, settings.tls()));
-    }
-
-    /** Probes for a TLS mismatch, because a timeout or a closed connection may mean that only one side speaks TLS. */
-    private Optional<TroubleKind> tlsMismatch(NodeAddress seed, TroubleKind kind) {
-        boolean encrypted = settings.tls().enabled();
-        if (!encrypted && (kind == TroubleKind.LOST || kind == TroubleKind.NOT_REDIS)) {
-            return probe(seed, endpoint -> ProtocolProbe.expectsTls(endpoint, PROBE_TIMEOUT), TroubleKind.TLS_EXPECTED);
-        }
-        if (encrypted
-                && (kind == TroubleKind.LOST || kind == TroubleKind.NO_ANSWER || kind == TroubleKind.TLS_FAILED)) {
-            return probe(
-                    seed, endpoint -> ProtocolProbe.speaksPlain(endpoint, PROBE_TIMEOUT), TroubleKind.TLS_NOT_SPOKEN);
-        }
-        return Optional.empty();
-    }
-
-    private Optional<TroubleKind> probe(NodeAddress seed, Predicate<InetSocketAddress> test, TroubleKind kind) {
-        try {
-            return test.test(tunnel.route(seed).toCompletableFuture().join()) ? Optional.of(kind) : Optional.empty();
-        } catch (CompletionException e) {
-            return Optional.empty();
-        }
+        return ClientCertificate.explain(known, settings.tls());
     }
 
     /** Finds out what is wrong with a seed that answers, but not like a data node. */

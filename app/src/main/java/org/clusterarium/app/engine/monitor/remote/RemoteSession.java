@@ -323,8 +323,8 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     public ConnectionSettings settingsToRemember() {
         List<NodeAddress> reached = cluster.latest().topology().nodes().stream()
                 .filter(this::isReachable)
-                .map(node ->
-                        assembler.known().reachable(node.id(), node.address()).withoutBus())
+                .map(node -> gateway.lastEndpoint(assembler.known().reachable(node.id(), node.address()))
+                        .withoutBus())
                 .toList();
         return settings.withLastKnown(reached.isEmpty() ? settings.lastKnown() : reached)
                 .without(assembler::hasLeft);

@@ -34,6 +34,7 @@ import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.UserLogins;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.ClientEndpoint;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -156,8 +157,9 @@ public final class Inspector {
                         || answer.id().flatMap(merged::node).isPresent())
                 .toList();
         nodes = members.size();
+        ClientEndpoints endpoints = new ClientEndpoints(gateway, members);
         List<Details> details = details(members, answer -> {
-            Details reported = inspectNode(answer, merged, inQuestion, measures);
+            Details reported = inspectNode(answer, merged, inQuestion, measures, endpoints);
             progress.reached(new SurveyProgress.Counts(nodesDone.incrementAndGet(), nodes, queryCount.get()));
             return reported;
         });
@@ -251,7 +253,11 @@ public final class Inspector {
     }
 
     private Details inspectNode(
-            NodeObservation answer, ClusterTopology merged, SlotSet inQuestion, Set<Measure> measures) {
+            NodeObservation answer,
+            ClusterTopology merged,
+            SlotSet inQuestion,
+            Set<Measure> measures,
+            ClientEndpoints endpoints) {
         NodeId id = answer.id().orElseThrow();
         Map<String, String> configuration = configuration(answer);
         SlotSet owned = merged.slotsOf(id);
@@ -271,7 +277,7 @@ public final class Inspector {
                 && measures.contains(Measure.KEYS)
                 && figures.keys().isEmpty();
 
-        ServerState facts = facts(answer, merged, configuration);
+        ServerState facts = facts(answer, merged, configuration, endpoints.of(answer));
         // an empty Optional means "unknown", and an empty map "no keys"
         Optional<Map<Integer, Long>> held = Optional.empty();
         if (!isCountDenied) {
@@ -282,7 +288,11 @@ public final class Inspector {
         return new Details(id, facts, answer.cluster().currentEpoch(), configuration, figures, held);
     }
 
-    private ServerState facts(NodeObservation answer, ClusterTopology merged, Map<String, String> configuration) {
+    private ServerState facts(
+            NodeObservation answer,
+            ClusterTopology merged,
+            Map<String, String> configuration,
+            Optional<ClientEndpoint> endpoint) {
         ClusterNode self = answer.self().orElseThrow();
         NodeAddress node = answer.address();
         boolean replicasHoldSlotsOpen = merged.replicasOf(self.id()).stream()
@@ -319,7 +329,8 @@ public final class Inspector {
                         repeatedImport,
                         config,
                         UserLogins.of(configuration),
-                        ReplicaLogin.of(configuration)));
+                        ReplicaLogin.of(configuration),
+                        endpoint));
     }
 
     /** Whether a node has keys that are in none of its slots. */

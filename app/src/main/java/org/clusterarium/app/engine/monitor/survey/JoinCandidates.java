@@ -148,7 +148,7 @@ public final class JoinCandidates {
                 && info.number("tcp_port").orElse(0) == address.port()) {
             // its master will list it by another name than the one that the user has typed
             String host = configuredHost(address, "replica-announce-ip")
-                    .or(() -> localAddress(address))
+                    .or(() -> localAddress(watcher, address))
                     .or(() -> loopbackIp(address))
                     .orElse(address.host());
             known = new NodeAddress(host, address.port(), 0);
@@ -202,7 +202,7 @@ public final class JoinCandidates {
         }
         int port = self.port() > 0 ? self.port() : address.port();
         String host = configuredHost(address, "cluster-announce-ip")
-                .or(() -> localAddress(address))
+                .or(() -> localAddress(watcher, address))
                 .orElse(address.host());
         return self.busPort() > 0 ? new NodeAddress(host, port, self.busPort()) : NodeAddress.of(host, port);
     }
@@ -221,8 +221,8 @@ public final class JoinCandidates {
     }
 
     /** Returns the server's local address of our connection. A loopback address is ignored, unless the server is on this machine. */
-    private Optional<String> localAddress(NodeAddress address) {
-        return reply(address, "CLIENT", "INFO")
+    public static Optional<String> localAddress(ClusterGateway gateway, NodeAddress address) {
+        return gateway.ask(address, NodeCommand.of("CLIENT", "INFO"))
                 .text()
                 .map(LOCAL_ADDRESS::matcher)
                 .filter(Matcher::find)

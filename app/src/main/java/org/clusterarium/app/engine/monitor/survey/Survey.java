@@ -158,10 +158,10 @@ public final class Survey {
         public Set<String> places(List<NodeAddress> seeds) {
             Set<String> places = new HashSet<>();
             seeds.forEach(seed -> places.add(seed.hostAndPort()));
-            answers.forEach(answer -> answer.view()
-                    .nodes()
-                    .forEach(node -> places.add(
-                            routes.reachable(node.id(), node.address()).hostAndPort())));
+            answers.forEach(answer -> answer.view().nodes().forEach(node -> {
+                places.add(routes.reachable(node.id(), node.address()).hostAndPort());
+                node.namedAddress().ifPresent(named -> places.add(named.hostAndPort()));
+            }));
             return places;
         }
 

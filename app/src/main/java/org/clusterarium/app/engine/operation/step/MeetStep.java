@@ -89,7 +89,7 @@ record MeetStep(PlanStep.Meet step) implements Step {
     }
 
     private void meet(StepIo io) {
-        NodeCommand command = command(io.context().addressOf(step.other()));
+        NodeCommand command = command(io.context().routes().onBus(step.other()));
         NodeReply reply = io.ask(step.node(), command);
         if (!reply.isOk()) {
             throw new RefusedException(StepObstacle.REFUSES, step.node(), command.words(), Reason.fromReply(reply));
