@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.TextInputControl;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.ProductionServers;
@@ -42,7 +43,10 @@ class NamedServersWindowTest {
             window.type("connect-password", ProductionServers.PASSWORD);
             window.click("connect-more");
             set(window, "connect-ca", servers.certificates().certificate("ca"));
-            set(window, "connect-ssh", isBehindSsh ? "inner" : "");
+            if (isBehindSsh) {
+                window.onFx(() -> ((CheckBox) window.find("#connect-ssh").getFirst()).setSelected(true));
+                set(window, "connect-sshServer", "inner");
+            }
             window.click("connect-connect");
 
             Await.until("six nodes answer", 30, () -> window.answering() == 6, window::evidence);
