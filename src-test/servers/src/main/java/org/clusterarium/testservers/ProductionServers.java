@@ -203,6 +203,7 @@ public final class ProductionServers implements AutoCloseable {
                 "env",
                 "LD_PRELOAD=libnss_wrapper.so",
                 "NSS_WRAPPER_DISABLE_DEEPBIND=1",
+                "NSS_WRAPPER_MAX_HOSTENTS=1000",
                 "NSS_WRAPPER_HOSTS=" + hostsFile());
     }
 
