@@ -238,18 +238,22 @@ public final class ProductionServers implements AutoCloseable {
 
     /** The options with which a command of the program gets in. */
     public List<String> options() {
-        return List.of(
-                "--tls",
-                "--cacert",
-                certificates.certificate("ca"),
-                "--cert",
-                certificates.certificate("client"),
-                "--key",
-                certificates.key("client"),
-                "--user",
-                USER,
-                "--pass-file",
-                folder.resolve("password").toString());
+        return Stream.concat(
+                        login().stream(),
+                        Stream.of(
+                                "--tls",
+                                "--cacert",
+                                certificates.certificate("ca"),
+                                "--cert",
+                                certificates.certificate("client"),
+                                "--key",
+                                certificates.key("client")))
+                .toList();
+    }
+
+    /** The options for the user and the password alone. */
+    public List<String> login() {
+        return List.of("--user", USER, "--pass-file", folder.resolve("password").toString());
     }
 
     /** A connection to one address, which also needs the {@link #PASSWORD}. */

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code cluster check} with TLS by name: beside commit 6f1bef2b by address, and with ten times the nodes at a distance. */
 class NamedCheckBenchmark {
-    private static final int RUNS = 7;
+    private static final int RUNS = 5;
+    private static final Duration DELAY = Duration.ofMillis(20);
 
     @TempDir
     private Path folder;
@@ -35,9 +36,14 @@ class NamedCheckBenchmark {
             double[] now = new double[RUNS];
             double[] before = new double[RUNS];
             for (int run = 0; run < RUNS; run++) {
-                now[run] = seconds(BuiltProgram.path(), servers, 6, name.hostAndPort());
+                now[run] = seconds(BuiltProgram.path(), servers, 6, name.hostAndPort(), servers.options());
                 before[run] = seconds(
-                        earlier, servers, 6, first.address().host() + ":" + name.port(), "--sni", TestNames.BALANCER);
+                        earlier,
+                        servers,
+                        6,
+                        first.address().host() + ":" + name.port(),
+                        Stream.concat(servers.options().stream(), Stream.of("--sni", TestNames.BALANCER))
+                                .toList());
             }
             report("check-by-name", now, before);
         }
@@ -45,33 +51,51 @@ class NamedCheckBenchmark {
 
     @Test
     void sixtyNodesBesideSixWithTwentyMillisecondsOfDelay() throws Exception {
-        report("check-from-afar", fromAfar(60), fromAfar(6));
+        Far sixty = fromAfar(60);
+        Far six = fromAfar(6);
+        report("check-from-afar", sixty.plain(), six.plain());
+        report("check-from-afar-tls", sixty.encrypted(), six.encrypted());
     }
 
-    private double[] fromAfar(int count) throws Exception {
+    private record Far(double[] plain, double[] encrypted) {}
+
+    private Far fromAfar(int count) throws Exception {
         List<DelayProxy> proxies = new ArrayList<>();
         try (ProductionServers servers =
                 new ProductionServers(Files.createDirectory(folder.resolve("of" + count)), TestServer.REDIS_7_4)) {
-            int port = FreePorts.next(1);
+            int port = FreePorts.next(2);
             List<RedisProcess> nodes = servers.cluster(
-                    count, 0, "--cluster-announce-tls-port", "" + port, "--cluster-node-timeout", "15000");
-            nodes.forEach(node -> proxies.add(new DelayProxy(
-                    NodeAddress.of(node.address().host(), port), servers.address(node), Duration.ofMillis(20))));
-            double[] seconds = new double[RUNS];
-            for (int run = 0; run < RUNS; run++) {
-                seconds[run] = seconds(BuiltProgram.path(), servers, count, TestNames.host(1) + ":" + port);
+                    count,
+                    0,
+                    "--cluster-announce-tls-port",
+                    "" + port,
+                    "--cluster-announce-port",
+                    "" + (port + 1),
+                    "--cluster-node-timeout",
+                    "15000");
+            for (RedisProcess node : nodes) {
+                proxies.add(new DelayProxy(NodeAddress.of(node.address().host(), port), servers.address(node), DELAY));
+                proxies.add(new DelayProxy(NodeAddress.of(node.address().host(), port + 1), node.address(), DELAY));
             }
-            return seconds;
+            Far far = new Far(new double[RUNS], new double[RUNS]);
+            for (int run = 0; run < RUNS; run++) {
+                far.encrypted()[run] =
+                        seconds(BuiltProgram.path(), servers, count, TestNames.host(1) + ":" + port, servers.options());
+                far.plain()[run] = seconds(
+                        BuiltProgram.path(), servers, count, TestNames.host(1) + ":" + (port + 1), servers.login());
+            }
+            return far;
         } finally {
             proxies.forEach(DelayProxy::close);
         }
     }
 
-    private double seconds(Path program, ProductionServers servers, int masters, String... words) throws Exception {
+    private double seconds(Path program, ProductionServers servers, int masters, String seed, List<String> options)
+            throws Exception {
         ProcessBuilder check = new ProcessBuilder(Stream.of(
                                 List.of(program.toString(), "cluster", "check", "--accept", "MasterWithoutReplica"),
-                                List.of(words),
-                                servers.options())
+                                List.of(seed),
+                                options)
                         .flatMap(List::stream)
                         .toList())
                 .redirectErrorStream(true);

@@ -23,8 +23,10 @@ import io.netty.util.HashedWheelTimer;
 import io.netty.util.Timer;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -248,8 +250,8 @@ final class LettuceTransport implements Transport {
                 .thenCompose(endpoint -> HostResolver.resolved(endpoint, Time.REAL)
                         .orTimeout(2 * options.limits().connectTimeout().toMillis(), TimeUnit.MILLISECONDS))
                 .thenCompose(endpoint -> {
-                    endpoints.put(key(target.host(), target.port()), endpoint);
-                    announcedNames.put(key(target.host(), target.port()), dial.announcedName());
+                    endpoints.put(key(target.host(), target.port()), named(endpoint, target.host()));
+                    announcedNames.put(key(target.host(), endpoint.getPort()), dial.announcedName());
                     return connectLimiter.take(reached.contains(node.hostAndPort()), () -> connectInTime(target));
                 })
                 .thenApply(connection -> {
@@ -374,6 +376,19 @@ final class LettuceTransport implements Transport {
             uri.withSsl(true).withVerifyPeer(options.tlsMaterial().verification());
         }
         return uri.build();
+    }
+
+    /** Lettuce checks the certificate against the name in the socket address, which is a local one behind a tunnel. */
+    private static InetSocketAddress named(InetSocketAddress route, String host) {
+        if (route.getHostString().equals(host)) {
+            return route;
+        }
+        try {
+            InetAddress ip = route.isUnresolved() ? InetAddress.getByName(route.getHostString()) : route.getAddress();
+            return new InetSocketAddress(InetAddress.getByAddress(host, ip.getAddress()), route.getPort());
+        } catch (UnknownHostException e) {
+            throw new CompletionException(e);
+        }
     }
 
     private static String key(String host, int port) {
