@@ -8,33 +8,25 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
 import org.clusterarium.app.engine.connect.ExchangeListener.Exchange;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.MemberTrust.Logins;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.AddressMap;
-import org.clusterarium.model.deployment.ClientEndpoint;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.CommandPolicy.CommandRefusedException;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.deployment.Verdict;
 import org.clusterarium.model.observe.ExpectedServers;
 import org.clusterarium.model.plan.LockClaim;
-import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.Sighting;
 
@@ -50,12 +42,12 @@ public final class ServerGateway implements SessionGateway {
     /** Timeout for commands typed in the window, where the user can cancel a command that takes too long. */
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
 
-    private final MemberTrust trust;
+    final MemberTrust trust;
     private final Logins logins;
-    private final GatewayOptions options;
-    private final SocketTransport direct;
+    final GatewayOptions options;
+    final SocketTransport direct;
     private final Transport polling;
-    private final ExchangeLog exchanges;
+    final ExchangeLog exchanges;
 
     private final ClusterGateway defaultView;
     private final Duration typedCommandTimeout;
@@ -81,7 +73,7 @@ public final class ServerGateway implements SessionGateway {
         this.direct = new SocketTransport(options);
         this.typedCommandTimeout = isCommandLine ? options.limits().commandTimeout() : MAX_TIMEOUT;
         this.polling = isCommandLine ? direct : new LettuceTransport(options);
-        this.defaultView = new View(CommandPolicy::permits, false, polling);
+        this.defaultView = new GatewayView(this, CommandPolicy::permits, false, polling);
     }
 
     /** Makes a gateway without Lettuce, for one command. It {@linkplain #holdServers holds its servers} as long as it lives. */
@@ -164,7 +156,11 @@ public final class ServerGateway implements SessionGateway {
         }
     }
 
-    private void hangUp(NodeAddress server) {
+    boolean isClosed() {
+        return closed;
+    }
+
+    void hangUp(NodeAddress server) {
         direct.hangUp(server);
         polling.hangUp(server);
     }
@@ -214,24 +210,24 @@ public final class ServerGateway implements SessionGateway {
     /** {@inheritDoc} Its commands are logged as polls. */
     @Override
     public ClusterGateway forPolling() {
-        return new View(CommandPolicy::permitsWithSelect, true, polling);
+        return new GatewayView(this, CommandPolicy::permitsWithSelect, true, polling);
     }
 
     /** The gateway with which a lab asks its nodes for one key again and again. The commands count as polls. */
     public ClusterGateway onFollowedKey() {
-        return new View(CommandPolicy::permits, true, direct);
+        return new GatewayView(this, CommandPolicy::permits, true, direct);
     }
 
     /** {@inheritDoc} {@link CommandPolicy#permitsStep} decides which commands are allowed. */
     @Override
     public ClusterGateway forSteps() {
-        return new View(CommandPolicy::permitsStep, false, direct);
+        return new GatewayView(this, CommandPolicy::permitsStep, false, direct);
     }
 
     /** {@inheritDoc} It does not use lettuce, which would intercept the replies within a transaction. */
     @Override
     public ClusterGateway onKeys() {
-        return new View(CommandPolicy::permitsOnKey, false, direct);
+        return new GatewayView(this, CommandPolicy::permitsOnKey, false, direct);
     }
 
     /**
@@ -240,7 +236,7 @@ public final class ServerGateway implements SessionGateway {
      */
     @Override
     public ClusterGateway typed(Function<NodeCommand, Set<String>> traits) {
-        return new TypedView(traits, new SingleUseTransport(options, typedCommandTimeout));
+        return new TypedView(this, traits, new SingleUseTransport(options, typedCommandTimeout));
     }
 
     /** Downloads over a separate connection. Refused in observe mode, because the server may have to fork. */
@@ -323,191 +319,5 @@ public final class ServerGateway implements SessionGateway {
         polling.close();
         options.tunnel().close();
         options.listener().closed();
-    }
-
-    /** A gateway to these servers with the allow-list and the transport of one purpose. */
-    private class View implements ClusterGateway {
-        private final BiPredicate<ConnectionMode, NodeCommand> policy;
-        private final boolean isPolling;
-        private final Transport transport;
-
-        View(BiPredicate<ConnectionMode, NodeCommand> policy, boolean isPolling, Transport transport) {
-            this.policy = policy;
-            this.isPolling = isPolling;
-            this.transport = transport;
-        }
-
-        @Override
-        public ConnectionMode mode() {
-            return ServerGateway.this.mode();
-        }
-
-        @Override
-        public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
-            return sendAll(node, List.of(command)).thenApply(replies -> replies.get(0));
-        }
-
-        @Override
-        public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
-            NodeAddress reachableTarget = reachable(node);
-            return sendIfPermitted(reachableTarget, commands, () -> transport.send(reachableTarget, commands));
-        }
-
-        @Override
-        public CompletionStage<List<NodeReply>> sendPaced(
-                NodeAddress node, List<List<NodeCommand>> groups, Pacing pacing) {
-            NodeAddress reachableTarget = reachable(node);
-            return sendIfPermitted(
-                    reachableTarget,
-                    ClusterGateway.flat(groups),
-                    () -> direct.sendInTurn(reachableTarget, groups, pacing));
-        }
-
-        @Override
-        public CompletionStage<Long> roundTripMicros(NodeAddress node) {
-            return closed ? CompletableFuture.completedStage(0L) : direct.roundTripMicros(reachable(node));
-        }
-
-        @Override
-        public CompletionStage<NodeReply> sendOnSeparateConnection(NodeAddress node, NodeCommand question) {
-            NodeAddress reachableTarget = reachable(node);
-            return sendIfPermitted(reachableTarget, List.of(question), () -> direct.aside(reachableTarget, question))
-                    .thenApply(List::getFirst);
-        }
-
-        @Override
-        public int maxPipeline() {
-            return transport instanceof SocketTransport
-                    ? SocketTransport.MAX_PIPELINE
-                    : ClusterGateway.super.maxPipeline();
-        }
-
-        @Override
-        public void reconnect(NodeAddress node) {
-            transport.hangUp(reachable(node));
-        }
-
-        @Override
-        public void abort(NodeAddress node) {
-            direct.abort(reachable(node));
-        }
-
-        @Override
-        public void setOnConnectionLost(Runnable listener) {
-            transport.setOnConnectionLost(listener);
-        }
-
-        @Override
-        public OwnCommands ownCommands(NodeAddress node) {
-            return exchanges.ownCommands(reachable(node));
-        }
-
-        @Override
-        public void reportListing(NodeAddress node, Listing listing) {
-            trust.recordView(reachable(node), listing.view(), listing.histories(), routes);
-            options.servers().record(reachable(node), listing, routes);
-            if (isPolling && options.endpoints().hasMoved(node, listing.view())) {
-                hangUp(node);
-            }
-        }
-
-        @Override
-        public CompletionStage<Void> learnEndpoints(NodeAddress node, ClusterTopology view) {
-            return options.endpoints().learn(this, node, view);
-        }
-
-        @Override
-        public Optional<ClientEndpoint> namedEndpoint(ClusterNode self) {
-            boolean isMapped =
-                    !options.routes().reachable(self.id(), self.address()).equals(self.address());
-            return isMapped || closed ? Optional.empty() : options.endpoints().check(self, options);
-        }
-
-        @Override
-        public Optional<Sighting> sighting(NodeAddress node) {
-            return servers().sighting(reachable(node), node, System.currentTimeMillis());
-        }
-
-        @Override
-        public boolean recall(Sighting stored) {
-            return servers().recall(reachable(stored.address()), stored, System.currentTimeMillis());
-        }
-
-        @Override
-        public void markGuessed(Collection<NodeAddress> addresses, boolean areLikely) {
-            trust.guessed(addresses, areLikely);
-        }
-
-        private NodeAddress reachable(NodeAddress node) {
-            return isPolling ? node : routes.reachable(node);
-        }
-
-        private CompletionStage<List<NodeReply>> sendIfPermitted(
-                NodeAddress reachableTarget,
-                List<NodeCommand> commands,
-                Supplier<CompletionStage<List<NodeReply>>> send) {
-            ConnectionMode now = mode;
-            for (NodeCommand command : commands) {
-                if (!policy.test(now, command)) {
-                    return CompletableFuture.failedFuture(new CommandRefusedException(command, now));
-                }
-            }
-            if (closed) {
-                return CompletableFuture.failedFuture(new GatewayClosedException());
-            }
-            List<Exchange> all = new ArrayList<>(commands.size());
-            for (NodeCommand command : commands) {
-                all.add(new Exchange(
-                        exchanges.nextNumber(), now, reachableTarget, command, isPolling, changes(now, command)));
-            }
-            return exchanges.around(all, reachableTarget, isPolling, send, this::forLog);
-        }
-
-        boolean changes(ConnectionMode now, NodeCommand command) {
-            boolean isPollSelect = isPolling && command.name().equals("SELECT");
-            return !isPollSelect && !CommandPolicy.changesNothing(command);
-        }
-
-        /** Returns the reply as the logs should record it. */
-        NodeReply forLog(NodeReply reply) {
-            return reply;
-        }
-
-        @Override
-        public void close() {
-            ServerGateway.this.close();
-        }
-    }
-
-    private final class TypedView extends View {
-        private final Function<NodeCommand, Set<String>> traits;
-        private final Transport own;
-
-        TypedView(Function<NodeCommand, Set<String>> traits, Transport own) {
-            super(
-                    (now, command) ->
-                            Verdict.of(now, command, traits.apply(command)).isPermitted(),
-                    false,
-                    own);
-            this.traits = traits;
-            this.own = own;
-        }
-
-        @Override
-        boolean changes(ConnectionMode now, NodeCommand command) {
-            return Verdict.of(now, command, traits.apply(command)) != Verdict.SEND;
-        }
-
-        @Override
-        NodeReply forLog(NodeReply reply) {
-            return reply instanceof NodeReply.Text text && !text.equals(NodeReply.Text.OK)
-                    ? NodeReply.Text.of("(" + text.bytes().length + " bytes)")
-                    : reply;
-        }
-
-        @Override
-        public void close() {
-            own.close();
-        }
     }
 }

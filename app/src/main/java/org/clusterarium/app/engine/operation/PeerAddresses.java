@@ -83,7 +83,7 @@ final class PeerAddresses {
         Map<String, String> ofSource = settings.getOrDefault(source.hostAndPort(), Map.of());
         Map<String, String> ofTarget = settings.getOrDefault(target.hostAndPort(), Map.of());
         NodeAddress listed = onBus(target);
-        if (!ofSource.containsKey("port") || !ofTarget.containsKey("port")) {
+        if (ofSource.isEmpty() || ofTarget.isEmpty()) {
             return listed;
         }
         // a server that was built without TLS lacks the setting
