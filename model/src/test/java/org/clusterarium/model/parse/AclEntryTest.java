@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeReply;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,29 @@ class AclEntryTest {
         assertThat(user.selectors().getLast().readableKeys()).containsExactly("log(s)");
         assertThat(user.selectors().getLast().writableKeys()).isEmpty();
         assertThat(user.selectors().getLast().commands()).containsExactly("-@all", "+get");
+    }
+
+    /** The lines are from Valkey 9.2.2. */
+    @Test
+    void aUserHasTheRightsOfItsRoles() {
+        List<AclEntry> users = AclEntry.allOf(new NodeReply.Array(Stream.of(
+                        "role app ~* resetchannels +@all",
+                        "role reader %R~* resetchannels -@all +@read",
+                        "role writer ~cart:* resetchannels -@all +@write (~log resetchannels -@all +xadd)",
+                        "user app on nopass resetchannels -@all (resetchannels -@all +ping) role=writer,reader",
+                        "user boss on nopass resetchannels -@all role=app",
+                        "user default on nopass ~* &* +@all",
+                        "user idle on nopass resetchannels -@all")
+                .<NodeReply>map(NodeReply.Text::of)
+                .toList()));
+
+        assertThat(users).extracting(AclEntry::name).containsExactly("app", "boss", "default", "idle");
+        AclEntry app = users.getFirst();
+        assertThat(app.roles()).extracting(AclEntry.Role::name).containsExactly("reader", "writer");
+        assertThat(app.own()).flatExtracting(AclRules::commands).containsExactly("-@all", "-@all", "+ping");
+        assertThat(app.selectors()).flatExtracting(AclRules::writableKeys).containsExactly("cart:*", "log");
+        assertThat(users).extracting(AclEntry::isUsable).containsExactly(true, true, true, false);
+        assertThat(users).extracting(AclEntry::isUnrestricted).containsExactly(false, true, true, false);
     }
 
     @Test
