@@ -23,8 +23,8 @@ public final class PastedLine {
         return bare.startsWith(CODE_FENCE) && bare.indexOf(' ') < 0 ? "" : bare;
     }
 
-    /** Includes the no-break space of web pages, and the wide space of Chinese keyboards. */
+    /** Includes the no-break space of web pages, the wide space of Chinese keyboards, and the byte order mark of a file that was joined to another. */
     static boolean isBlank(char character) {
-        return character <= ' ' || character == '\u00a0' || character == '\u3000';
+        return character <= ' ' || character == '\u00a0' || character == '\u3000' || character == '\ufeff';
     }
 }

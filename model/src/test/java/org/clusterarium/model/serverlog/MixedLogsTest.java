@@ -37,6 +37,15 @@ class MixedLogsTest {
     }
 
     @Test
+    void theByteOrderMarkOfAJoinedFileIsNoServer() {
+        LogReport report = read(List.of(
+                line(1, "00:00.100", "Ready to accept connections"),
+                "\uFEFF" + line(1, "10:00.100", "DB saved on disk")));
+
+        assertThat(report.servers()).hasSize(1);
+    }
+
+    @Test
     void logsOfOneContainerInAnyOrderAreOneServer() {
         List<String> older =
                 List.of(line(1, "00:00.100", "Ready to accept connections"), line(1, "10:00.100", "DB saved on disk"));

@@ -35,6 +35,9 @@ public final class Endpoints {
     /** What is known of the endpoints is checked again after this time, because a window stays open while names are corrected. */
     private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** A name often fails only while its node restarts. */
+    private static final long FAILURE_FRESH_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private static final NodeCommand SLOTS = NodeCommand.of("CLUSTER", "SLOTS");
 
     private final ExpectedServers servers;
@@ -106,7 +109,8 @@ public final class Endpoints {
     Optional<ClientEndpoint> check(ClusterNode node, GatewayOptions options) {
         return node.namedAddress().filter(_ -> areClientsSentToNames).map(endpoint -> {
             Visit visit = Optional.ofNullable(visits.get(endpoint.hostAndPort()))
-                    .filter(last -> System.nanoTime() - last.timeNanos() < FRESH_NANOS)
+                    .filter(last -> System.nanoTime() - last.timeNanos()
+                            < (last.failure().isEmpty() ? FRESH_NANOS : FAILURE_FRESH_NANOS))
                     .orElseGet(() -> visit(endpoint, options));
             if (!visit.failure().isEmpty()) {
                 return new ClientEndpoint(endpoint.hostAndPort(), Outcome.UNREACHED, visit.failure());

@@ -53,7 +53,7 @@ final class PeerAddresses {
         asked.forEach((node, replies) -> {
             Map<String, String> own =
                     ServerQuery.settings(ServerQuery.requireAnswers(node.hostAndPort(), replies.join()));
-            if (listsClientIp(own) && own.getOrDefault(ANNOUNCED_IP, "").isEmpty()) {
+            if (hidesOwnIp(node, own) && "".equals(own.get(ANNOUNCED_IP))) {
                 JoinCandidates.localAddress(gateway, node).ifPresent(ip -> own.put(ANNOUNCED_IP, ip));
             }
             settings.put(node.hostAndPort(), own);
@@ -61,16 +61,18 @@ final class PeerAddresses {
         return new PeerAddresses(settings);
     }
 
-    private static boolean listsClientIp(Map<String, String> settings) {
-        return Stream.of("cluster-announce-client-ipv4", "cluster-announce-client-ipv6")
-                .anyMatch(setting -> !settings.getOrDefault(setting, "").isEmpty());
+    /** A node that has met no other is known by the name that the user has typed, and MEET takes no names. */
+    private static boolean hidesOwnIp(NodeAddress listed, Map<String, String> settings) {
+        return !NodeAddress.IpText.isAddress(listed.host())
+                || Stream.of("cluster-announce-client-ipv4", "cluster-announce-client-ipv6")
+                        .anyMatch(setting -> !settings.getOrDefault(setting, "").isEmpty());
     }
 
     /** A listed node with the IP address at which the other nodes reach it. */
     NodeAddress onBus(NodeAddress listed) {
         Map<String, String> own = settings.getOrDefault(listed.hostAndPort(), Map.of());
         String ip = own.getOrDefault(ANNOUNCED_IP, "");
-        return listsClientIp(own) && !ip.isEmpty() ? new NodeAddress(ip, listed.port(), listed.busPort()) : listed;
+        return hidesOwnIp(listed, own) && !ip.isEmpty() ? new NodeAddress(ip, listed.port(), listed.busPort()) : listed;
     }
 
     /**

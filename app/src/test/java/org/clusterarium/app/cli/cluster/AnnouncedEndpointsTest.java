@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
@@ -18,6 +19,7 @@ import org.clusterarium.testservers.Forwarder;
 import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.ProductionServers;
 import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.SshServer;
 import org.clusterarium.testservers.TestNames;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
@@ -218,6 +220,39 @@ class AnnouncedEndpointsTest {
             assertThat(nodes.get(3).ask("GET", "b")).isEqualTo("value");
         } finally {
             nodes.forEach(RedisProcess::close);
+        }
+    }
+
+    @Test
+    void nodesMeetByIpAddressIfOnlyTheSshServerKnowsTheirNames() throws IOException {
+        List<String> names = List.of("a.far.test", "b.far.test", "c.far.test");
+        List<RedisProcess> nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(host -> servers.clusterNode(host))
+                .toList();
+        Files.writeString(
+                servers.hostsFile(),
+                IntStream.range(0, 3)
+                        .mapToObj(i -> nodes.get(i).address().host() + " " + names.get(i) + "\n")
+                        .collect(Collectors.joining()));
+        String home = System.setProperty("user.home", folder.toString());
+        try (SshServer _ = SshServer.start(folder, "outer");
+                SshServer _ = SshServer.startBehind(
+                        "outer", folder, "inner", servers.withNames().toArray(String[]::new))) {
+
+            nodes.forEach(
+                    node -> node.send("CONFIG", "SET", "cluster-announce-hostname", names.get(nodes.indexOf(node))));
+            int port = servers.address(nodes.getFirst()).port();
+            execute(
+                    Stream.concat(servers.options().stream(), Stream.of("--ssh", "inner", "--sni", TestNames.BALANCER))
+                            .toList(),
+                    "create",
+                    names.get(0) + ":" + port,
+                    names.get(1) + ":" + port,
+                    names.get(2) + ":" + port);
+
+            assertThat(nodes.getFirst().ask("CLUSTER", "INFO")).contains("cluster_state:ok");
+        } finally {
+            System.setProperty("user.home", home);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.monitor.survey;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -220,14 +221,15 @@ public final class JoinCandidates {
                 .filter(NodeAddress::isLoopback);
     }
 
-    /** Returns the server's local address of our connection. A loopback address is ignored, unless the server is on this machine. */
+    /** Returns the server's local address of our connection. The address at which port forwards arrive is ignored, unless the server is on this machine. */
     public static Optional<String> localAddress(ClusterGateway gateway, NodeAddress address) {
         return gateway.ask(address, NodeCommand.of("CLIENT", "INFO"))
                 .text()
                 .map(LOCAL_ADDRESS::matcher)
                 .filter(Matcher::find)
                 .map(matcher -> matcher.group(1))
-                .filter(host -> NodeAddress.isLoopback(address.host()) || !NodeAddress.isLoopback(host));
+                .filter(host -> NodeAddress.isLoopback(address.host())
+                        || !Set.of("127.0.0.1", "::1").contains(host));
     }
 
     private NodeReply reply(NodeAddress address, String name, String... arguments) {
