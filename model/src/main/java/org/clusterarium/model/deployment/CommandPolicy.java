@@ -38,6 +38,8 @@ public final class CommandPolicy {
             Map.entry("HLEN", ANY),
             Map.entry("XLEN", ANY),
             Map.entry("ARCOUNT", ANY),
+            Map.entry("BITCOUNT", ANY),
+            Map.entry("PHPATHCOUNT", ANY),
             Map.entry("HSTRLEN", ANY),
             // DRYRUN only tells whether a user might do something (acl.c, aclCommand)
             Map.entry("ACL", Set.of("CAT", "DRYRUN", "GENPASS", "GETUSER", "LIST", "LOG", "USERS", "WHOAMI")),
@@ -152,6 +154,7 @@ public final class CommandPolicy {
     private static final Set<String> VALUES = Set.of(
             "ARSCAN",
             "ASKING",
+            "BITRANGEINTARRAY",
             "GETRANGE",
             "HGET",
             "HPEXPIRETIME",
@@ -159,6 +162,7 @@ public final class CommandPolicy {
             "LINDEX",
             "LRANGE",
             "PEXPIRETIME",
+            "PHPATHSCAN",
             "SISMEMBER",
             "SSCAN",
             "UNWATCH",

@@ -25,7 +25,8 @@ public final class KeyQueries {
     public static final long MAX_BYTES = 1 << 20;
 
     /** Encodings for which servers return all elements, regardless of COUNT. */
-    private static final Set<String> COMPACT_ENCODINGS = Set.of("listpack", "ziplist", "intset");
+    private static final Set<String> COMPACT_ENCODINGS =
+            Set.of("listpack", "listpackex", "ziplist", "intset", "template-listpack", "template-array");
 
     private KeyQueries() {}
 
@@ -59,6 +60,8 @@ public final class KeyQueries {
             case HASH -> "HLEN";
             case STREAM -> "XLEN";
             case ARRAY -> "ARCOUNT";
+            case BITMAP -> "BITCOUNT";
+            case PATH_HASH -> "PHPATHCOUNT";
             case MODULE -> "";
         };
         return name.isEmpty() ? Optional.empty() : Optional.of(command(name, key));
@@ -94,7 +97,10 @@ public final class KeyQueries {
         if (facts.type() == KeyType.STRING) {
             return Optional.of(command("GETRANGE", key, 0, MAX_STRING_BYTES - 1));
         }
-        long each = Math.max(1, facts.bytes() / Math.max(1, facts.size()));
+        // offsets and paths are short, however large the key is
+        long each = facts.type() == KeyType.BITMAP || facts.type() == KeyType.PATH_HASH
+                ? 1
+                : Math.max(1, facts.bytes() / Math.max(1, facts.size()));
         long count = Math.min(MAX_ELEMENTS, MAX_BYTES / each);
         boolean isTooMuch = COMPACT_ENCODINGS.contains(facts.encoding()) && facts.bytes() > MAX_BYTES;
         if (count == 0 || isTooMuch) {
@@ -107,6 +113,8 @@ public final class KeyQueries {
             case HASH -> Optional.of(command("HSCAN", key, 0, "COUNT", count));
             case STREAM -> Optional.of(command("XRANGE", key, "-", "+", "COUNT", count));
             case ARRAY -> Optional.of(command("ARSCAN", key, 0, MAX_ARRAY_INDEX, "LIMIT", count));
+            case BITMAP -> Optional.of(command("BITRANGEINTARRAY", key, 0, -1, "BIT", "LIMIT", count));
+            case PATH_HASH -> Optional.of(command("PHPATHSCAN", key, 0, "COUNT", count));
             default -> Optional.empty();
         };
     }
@@ -142,7 +150,7 @@ public final class KeyQueries {
     /** Reads the answer to {@link #first}. */
     public static List<Stored> elements(KeyType type, NodeReply reply) {
         List<NodeReply> items = reply.items();
-        boolean isScan = type == KeyType.SET || type == KeyType.HASH;
+        boolean isScan = type == KeyType.SET || type == KeyType.HASH || type == KeyType.PATH_HASH;
         List<NodeReply> all = isScan && items.size() > 1 ? items.get(1).items() : items;
         List<Stored> elements = new ArrayList<>();
         if (type == KeyType.STRING) {
@@ -156,18 +164,22 @@ public final class KeyQueries {
                         case LIST -> new Stored(Integer.toString(i).getBytes(StandardCharsets.UTF_8), item);
                         case STREAM -> entry(all.get(i).items());
                         case ARRAY -> indexed(all.get(i).items());
+                        case BITMAP -> new Stored(digits(all.get(i)), digits(all.get(i)));
                         default -> new Stored(item, bytes(all.get(i + step - 1)));
                     });
         }
         return elements;
     }
 
-    /** An index is a number, or a text if it exceeds a signed 64-bit number. */
     private static Stored indexed(List<NodeReply> pair) {
-        byte[] index = pair.getFirst() instanceof NodeReply.Int number
+        return new Stored(digits(pair.getFirst()), bytes(pair.getLast()));
+    }
+
+    /** An index is a number, or a text if it exceeds a signed 64-bit number. */
+    private static byte[] digits(NodeReply index) {
+        return index instanceof NodeReply.Int number
                 ? Long.toString(number.value()).getBytes(StandardCharsets.UTF_8)
-                : bytes(pair.getFirst());
-        return new Stored(index, bytes(pair.getLast()));
+                : bytes(index);
     }
 
     /** Fields and values in turn, as XADD takes them. */

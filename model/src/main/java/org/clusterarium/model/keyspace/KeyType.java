@@ -10,6 +10,10 @@ public enum KeyType {
     STREAM,
     /** The array type, since Redis 8.8. */
     ARRAY,
+    /** A compressed bitmap, since Redis 8.12. Other bitmaps are strings. */
+    BITMAP,
+    /** The path hash, since Valkey 9.2. */
+    PATH_HASH,
     /** A type of a module, or one that is newer than this program. */
     MODULE;
 
@@ -25,8 +29,15 @@ public enum KeyType {
             case "hash" -> HASH;
             case "stream" -> STREAM;
             case "array" -> ARRAY;
+            case "bitmap" -> BITMAP;
+            case "pathhash" -> PATH_HASH;
             default -> MODULE;
         };
+    }
+
+    /** Whether an element is shown as a name with a value. Members, set bits and paths are shown alone. */
+    public boolean hasNamedValues() {
+        return this != STRING && this != SET && this != BITMAP && this != PATH_HASH;
     }
 
     static KeyType of(int ordinal) {

@@ -89,7 +89,7 @@ public enum MemoryModel {
                 + switch (type) {
                     case LIST -> list(value);
                     case STREAM -> stream(value);
-                    case ARRAY -> value.packMemory;
+                    case ARRAY, BITMAP, PATH_HASH -> value.packMemory;
                     case MODULE -> value.packBytes;
                     default -> value.packs > 0 ? packed(value) : table(type, value);
                 };

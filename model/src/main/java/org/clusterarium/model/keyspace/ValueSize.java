@@ -8,6 +8,21 @@ public final class ValueSize {
     private static final int SORTED_SET_NODE_BYTES = 32;
     private static final long NONE = -1;
 
+    private static final int TEMPLATE_ARRAY_BYTES = 24;
+    private static final int BITMAP_BYTES = 180;
+    private static final int CONTAINER_BYTES = 100;
+    /** The nodes of the radix tree that lead to one path, and the object of its fields. */
+    private static final int PATH_BYTES = 64;
+
+    private static final int PATH_HASH_BYTES = 48;
+    private static final int LISTPACK_BYTES = 7;
+    /** Valkey's defaults of {@code hash-max-listpack-entries} and {@code hash-max-listpack-value}. */
+    private static final int MAX_PACKED_FIELDS = 512;
+
+    private static final int MAX_PACKED_BYTES = 64;
+    private static final int TABLE_BYTES = 136;
+    private static final int TABLE_FIELD_BYTES = 24;
+
     /** The length of a string in bytes. */
     long length;
 
@@ -103,7 +118,36 @@ public final class ValueSize {
         packMemory += lastPack;
     }
 
-    /** Records that the last hash field has its own expiry. */
+    /** A value of a hash whose template has the field names. Such values are held in one array. */
+    public void templateValue(long bytes) {
+        packBytes += (elements == 0 ? TEMPLATE_ARRAY_BYTES : 0) + Long.BYTES + Allocation.of(Allocation.text(bytes));
+        packMemory = packBytes;
+        packs = 1;
+        elements++;
+    }
+
+    /** A Roaring bitmap, with the bytes that it has in a file. */
+    public void bitmap(long bytes, long containers) {
+        packMemory = BITMAP_BYTES + bytes + CONTAINER_BYTES * containers;
+    }
+
+    /**
+     * One path of a path hash. It keeps its fields as a hash does.
+     *
+     * @param bytes of all its fields and values
+     * @param longest of them, in bytes
+     */
+    public void path(long pathBytes, long fields, long bytes, long longest) {
+        boolean isPacked = fields <= MAX_PACKED_FIELDS && longest <= MAX_PACKED_BYTES;
+        packMemory += (elements == 0 ? PATH_HASH_BYTES + pathBytes : 0)
+                + PATH_BYTES
+                + (isPacked
+                        ? Allocation.of(LISTPACK_BYTES + bytes + 4 * fields)
+                        : TABLE_BYTES + bytes + TABLE_FIELD_BYTES * fields);
+        elements++;
+    }
+
+    /** Records that the last hash field or set member has its own expiry. */
     public void expires() {
         expiring++;
     }
@@ -118,7 +162,7 @@ public final class ValueSize {
         pending += count;
     }
 
-    /** Number of elements, fields or entries; 0 for a string. */
+    /** Number of elements, fields, paths or entries; 0 for a string or bitmap. */
     public long elements() {
         return elements;
     }

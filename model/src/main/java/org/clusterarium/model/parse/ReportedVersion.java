@@ -169,8 +169,8 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
 
         private static ReportedVersion lastKnown(Product product) {
             return product == Product.VALKEY
-                    ? new ReportedVersion(product, 9, 1, 0)
-                    : new ReportedVersion(product, 8, 8, 0);
+                    ? new ReportedVersion(product, 9, 2, 0)
+                    : new ReportedVersion(product, 8, 12, 0);
         }
 
         /**
@@ -215,8 +215,11 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         }
 
         private static Optional<Integer> ofRedis(ReportedVersion server) {
-            if (server.isAtLeast(8, 9)) {
+            if (server.isAtLeast(8, 13)) {
                 return Optional.empty();
+            }
+            if (server.isAtLeast(8, 9)) {
+                return Optional.of(server.isAtLeast(8, 11) ? 17 : 15);
             }
             if (server.isAtLeast(8, 7)) {
                 return Optional.of(14);
@@ -237,8 +240,11 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         }
 
         private static Optional<RdbVersions> ofValkey(ReportedVersion server) {
-            if (server.isAtLeast(9, 2)) {
+            if (server.isAtLeast(9, 3)) {
                 return Optional.empty();
+            }
+            if (server.isAtLeast(9, 2)) {
+                return Optional.of(new RdbVersions(FIRST_OF_VALKEY + 1, SHARED, SHARED));
             }
             return Optional.of(
                     server.isAtLeast(9, 0) ? new RdbVersions(FIRST_OF_VALKEY, 11, 11) : new RdbVersions(11, 11, 11));

@@ -20,6 +20,7 @@ public enum CopyObstacle implements ReasonCode {
     RDB_BESIDE_APPEND_ONLY(
             "{0} also has append-only data (AOF), which can be newer than its RDB file. Run SAVE on a server that has loaded these data. Then name the RDB file itself, not its folder"),
     RDB_COMPRESSED("{0} is compressed with gzip. Unpack it first"),
+    RDB_ZSTD("{0} is compressed with zstd. Unpack it first: skip its first 7 bytes, and pass the rest to zstd -d"),
     BACKUP_HAS_MODULES(
             "the backup has keys of modules, which this program cannot restore: {0}. A server with these modules can load the files"),
     RESTORE_DATABASES(

@@ -63,6 +63,13 @@ class RdbVersionsTest {
         assertThat(RdbVersions.canCopy(replica, master)).isEqualTo(isProven);
     }
 
+    @ParameterizedTest
+    @CsvSource({"redis 8.10.5, 15", "redis 8.12.2, 17", "valkey 9.2.2, 81"})
+    void theNewestReleasesAreInTheTable(String server, int format) {
+        assertThat(ReportedVersion.named(server).flatMap(RdbVersions::of).map(RdbVersions::written))
+                .contains(format);
+    }
+
     @Test
     void theEndOfADumpNamesTheFormat() {
         // FUNCTION DUMP of Redis 8.8.0 and Valkey 9.1.2

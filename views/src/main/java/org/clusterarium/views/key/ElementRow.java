@@ -44,7 +44,7 @@ final class ElementRow extends VBox {
 
     private void show() {
         HBox line = Parts.row("key-line");
-        if (type != KeyType.STRING && type != KeyType.SET) {
+        if (type.hasNamedValues()) {
             line.getChildren().add(name());
         }
         CopyableText value = new CopyableText(element.value().text());
@@ -52,8 +52,11 @@ final class ElementRow extends VBox {
         HBox.setHgrow(value, Priority.ALWAYS);
         line.getChildren().add(value);
         change.ifPresent(put -> {
-            boolean isFixed = type == KeyType.SET || type == KeyType.STREAM || type == KeyType.ARRAY;
-            if (!isFixed && element.value().isEditable()) {
+            boolean isReplaceable = switch (type) {
+                case STRING, LIST, SORTED_SET, HASH -> true;
+                default -> false;
+            };
+            if (isReplaceable && element.value().isEditable()) {
                 line.getChildren().add(button("edit", "mdi2p-pencil-outline", this::edit));
             }
             if (type == KeyType.HASH || type == KeyType.SET || type == KeyType.SORTED_SET) {

@@ -99,7 +99,7 @@ public final class KeyWords {
     /** Explains why a key's content is missing or truncated; "" if it is complete. */
     public String gap(KeyType type, KeyContent content) {
         if (content.elements().isEmpty()) {
-            return texts.get(type == KeyType.MODULE ? "unread.MODULE" : "unread");
+            return texts.get(type == KeyType.MODULE || type == KeyType.BITMAP ? "unread." + type : "unread");
         }
         return content.elements().stream().allMatch(element -> element.value().isWhole()) ? "" : texts.get("cut");
     }

@@ -166,7 +166,7 @@ public abstract class KeyCommand extends ServerCommand {
                 console.println(words.first(type, content) + ":");
             }
             for (KeyContent.Element element : content.elements()) {
-                boolean hasName = type != KeyType.STRING && type != KeyType.SET;
+                boolean hasName = type.hasNamedValues();
                 String value = element.value().text();
                 String shown = value.length() <= MAX_VALUE_LENGTH
                         ? value

@@ -31,6 +31,8 @@ public final class ReportText {
             Map.entry(KeyType.HASH.name(), "hashes"),
             Map.entry(KeyType.STREAM.name(), "streams"),
             Map.entry(KeyType.ARRAY.name(), "arrays"),
+            Map.entry(KeyType.BITMAP.name(), "bitmaps"),
+            Map.entry(KeyType.PATH_HASH.name(), "path hashes"),
             Map.entry(KeyType.MODULE.name(), "values of modules"),
             Map.entry(SizeClass.BELOW_128_BYTES.name(), "below 128 B"),
             Map.entry(SizeClass.BELOW_1_KIB.name(), "128 B to 1 KiB"),

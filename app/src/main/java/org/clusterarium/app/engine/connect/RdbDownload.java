@@ -17,14 +17,17 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Downloads an RDB snapshot from a server with SYNC, as {@code redis-cli --rdb} does. The file is either preceded by its length or ends with an EOF mark. Blocks. */
 public final class RdbDownload {
-    /** Without it, Valkey 9 streams an older format, and ends the transfer at a hash whose fields expire. Redis refuses the option. */
-    public static final NodeCommand ANNOUNCE_VERSION = NodeCommand.of("REPLCONF", "version", "9.0.0");
+    /**
+     * Asks Valkey for its newest format, by the highest version that it accepts. Otherwise it streams an older format, and ends the transfer at the first value that
+     * this format lacks. Redis refuses the option.
+     */
+    public static final NodeCommand ANNOUNCE_VERSION = NodeCommand.of("REPLCONF", "version", "255.255.255");
 
     /** The option without which a server writes an RDB file to its disk for each transfer. */
     public static final String DISKLESS_SYNC = "repl-diskless-sync";
 
     private static final List<String> SETTINGS =
-            List.of("save", DISKLESS_SYNC, "repl-diskless-load", "rdb-del-sync-files");
+            List.of("save", DISKLESS_SYNC, "repl-diskless-load", "rdb-del-sync-files", "rdbcompression");
     private static final List<NodeCommand> QUESTIONS = Stream.concat(
                     Stream.of(NodeCommand.of("INFO")),
                     SETTINGS.stream().map(name -> NodeCommand.of("CONFIG", "GET", name)))
@@ -76,7 +79,7 @@ public final class RdbDownload {
             throw new RefusedException(CopyObstacle.DUMP_WOULD_STAY, node.hostAndPort());
         }
         boolean savesSnapshots = !settings.getOrDefault("save", "").isEmpty();
-        if (info.number("used_memory").orElse(0) >= largeBytes || !savesSnapshots) {
+        if (info.number("used_memory").orElse(0) >= largeBytes || !savesSnapshots || compressesFiles(settings)) {
             socket.ask(NodeCommand.of("REPLCONF", "capa", "eof"));
             socket.ask(ANNOUNCE_VERSION);
         }
@@ -93,7 +96,13 @@ public final class RdbDownload {
                 && "no".equals(settings.get(DISKLESS_SYNC))
                 && !"yes".equals(settings.get("rdb-del-sync-files"))
                 && info.number("aof_enabled").orElse(0) == 0
+                && !compressesFiles(settings)
                 && !hasDump;
+    }
+
+    /** Whether Valkey compresses its files as a whole. It then sends us no file: it streams plain data if we offer that, and refuses otherwise. */
+    private static boolean compressesFiles(Map<String, String> settings) {
+        return !List.of("yes", "no", "lzf").contains(settings.getOrDefault("rdbcompression", "yes"));
     }
 
     /** Reads the RDB file that follows SYNC or PSYNC. Returns its size in bytes. */

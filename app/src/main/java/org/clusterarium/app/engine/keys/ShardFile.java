@@ -27,6 +27,7 @@ public final class ShardFile implements RdbSource, AutoCloseable {
             case NEWER -> Reason.of(CopyObstacle.RDB_TOO_NEW, file, detail);
             case APPEND_ONLY -> Reason.of(CopyObstacle.RDB_APPEND_ONLY, file);
             case COMPRESSED -> Reason.of(CopyObstacle.RDB_COMPRESSED, file);
+            case ZSTD -> Reason.of(CopyObstacle.RDB_ZSTD, file);
         };
     }
 

@@ -5,6 +5,9 @@ import java.util.Arrays;
 
 /** Goes through the elements of a listpack, the compact form of small values and of stream nodes ({@code listpack.c}). */
 public final class PackedCursor {
+    /** The smallest size of an element whose back length differs between servers; see {@link #withUsualBackLengths}. */
+    public static final int FIRST_SHORT_BACK_LENGTH = 16_383;
+
     private static final int UNKNOWN_COUNT = 0xffff;
 
     private final byte[] bytes;
@@ -49,6 +52,51 @@ public final class PackedCursor {
         }
     }
 
+    /**
+     * The number that a listpack begins with.
+     *
+     * @param head the first 16 bytes of the listpack, or more
+     * @throws MalformedListpackException if it begins with something else
+     */
+    public static long firstNumber(byte[] head) {
+        PackedCursor cursor = new PackedCursor(head, PackedElements.HEADER, head.length);
+        cursor.next();
+        return cursor.number();
+    }
+
+    /**
+     * Repairs a listpack of Redis 8.8 or 8.10. Their first releases wrote the back length of an element of 16,383, 2,097,151 or 268,435,455 bytes without its
+     * leading zero.
+     *
+     * @throws MalformedListpackException if it is damaged
+     */
+    public static byte[] withUsualBackLengths(byte[] listpack) {
+        if (listpack.length <= FIRST_SHORT_BACK_LENGTH) {
+            return listpack;
+        }
+        byte[] usual = listpack;
+        PackedCursor cursor = of(listpack);
+        while (cursor.hasNext()) {
+            int size = cursor.element();
+            int width = PackedElements.backLengthBytes(size);
+            if (size >= FIRST_SHORT_BACK_LENGTH
+                    && width > PackedElements.backLengthBytes(size - 1)
+                    && listpack[cursor.at] == 0x7f) {
+                int at = cursor.at + usual.length - listpack.length;
+                usual = Arrays.copyOf(usual, usual.length + 1);
+                System.arraycopy(usual, at, usual, at + 1, usual.length - at - 1);
+                usual[at] = 0;
+                usual[at + 1] = (byte) 0xff;
+                for (int i = 0; i < Integer.BYTES; i++) {
+                    usual[i] = (byte) (usual.length >>> Byte.SIZE * i);
+                }
+                width--;
+            }
+            cursor.at += width;
+        }
+        return usual;
+    }
+
     public boolean hasNext() {
         return at < end;
     }
@@ -64,6 +112,11 @@ public final class PackedCursor {
      * @throws MalformedListpackException if it is truncated or invalid
      */
     public void next() {
+        backLength(element());
+    }
+
+    /** Reads an element without its back length, and returns its size in bytes. */
+    private int element() {
         int start = at;
         need(1);
         int code = bytes[at++] & 0xff;
@@ -80,7 +133,7 @@ public final class PackedCursor {
         } else {
             large(code);
         }
-        backLength(at - start);
+        return at - start;
     }
 
     private void large(int code) {

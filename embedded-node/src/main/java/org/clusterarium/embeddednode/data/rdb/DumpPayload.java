@@ -8,6 +8,7 @@ import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.data.keyspace.StreamValue;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
+import org.clusterarium.model.keyspace.ValueSize;
 
 /** The payload format of DUMP and RESTORE: a value, the RDB version and a checksum ({@code createDumpPayload}, {@code verifyDumpPayload}). */
 public final class DumpPayload {
@@ -33,16 +34,34 @@ public final class DumpPayload {
         return withFooter(out, RdbFormat.VERSION_WRITTEN);
     }
 
-    /** The payload of a value's bytes from an RDB file, marked with the oldest RDB version that has its type. */
-    static byte[] of(int type, byte[] body, int from, int length) {
+    /** The payload of a value's bytes from an RDB file, marked with the given RDB version. */
+    static byte[] of(int type, int version, byte[] body, int from, int length) {
         ByteBuffer payload = ByteBuffer.allocate(1 + length + FOOTER).order(ByteOrder.LITTLE_ENDIAN);
-        payload.put((byte) type).put(body, from, length).putShort((short) RdbFormat.versionWith(type));
+        payload.put((byte) type).put(body, from, length).putShort((short) version);
         return payload.putLong(Crc64.of(payload.array(), 0, payload.position())).array();
     }
 
     /** The payload marked with the oldest RDB version that has its type. Servers refuse newer versions even for types that they know. */
     static byte[] withOldestVersion(byte[] payload) {
-        return of(payload[0] & 0xff, payload, 1, payload.length - 1 - FOOTER);
+        return of(payload[0] & 0xff, oldestVersion(payload), payload, 1, payload.length - 1 - FOOTER);
+    }
+
+    /** The oldest RDB version that a payload of a known type can be marked with. */
+    static int oldestVersion(byte[] payload) {
+        int type = payload[0] & 0xff;
+        int oldest = RdbFormat.versionWith(type);
+        boolean hasListpacks = oldest >= RdbFormat.VERSION_OF_REDIS_7_0 && oldest < RdbFormat.VERSION_OF_REDIS_8_8;
+        if (!hasListpacks || !RdbFormat.mayHaveShortBackLengths(version(payload))) {
+            return oldest;
+        }
+        ValueSkipper skipper = new ValueSkipper(body(payload), new ValueSize());
+        skipper.skip(type);
+        return RdbFormat.versionWith(type, version(payload), skipper.longestListpack);
+    }
+
+    /** The value of a payload, without its type. */
+    static RdbInput body(byte[] payload) {
+        return new RdbInput(payload, 1, payload.length - FOOTER);
     }
 
     /** The payload of a string, not compressed. */

@@ -2,6 +2,7 @@ package org.clusterarium.embeddednode.data.rdb;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 
 /** Reads RDB primitives from a file of any size through a sliding buffer, and can compute the checksum of the bytes read. */
 final class FileInput extends RdbInput {
@@ -25,10 +26,11 @@ final class FileInput extends RdbInput {
     /**
      * Creates the input.
      *
+     * @param head the first bytes of the file, if they have been read already
      * @param computesChecksum whether to compute the {@link #checksum}
      */
-    FileInput(RdbSource file, boolean computesChecksum) {
-        super(new byte[DEFAULT_BYTES], 0, 0);
+    FileInput(RdbSource file, byte[] head, boolean computesChecksum) {
+        super(Arrays.copyOf(head, DEFAULT_BYTES), 0, head.length);
         this.file = file;
         this.computesChecksum = computesChecksum;
     }
@@ -79,18 +81,6 @@ final class FileInput extends RdbInput {
             lastEight = lastEight << Byte.SIZE | bytes[position] & 0xff;
         }
         return sum == 0 || mayLackChecksum && lastEight == 0;
-    }
-
-    /** Reads bytes directly from the file, bypassing the buffer. */
-    void read(long offset, byte[] into, int length) throws IOException {
-        int done = 0;
-        while (done < length) {
-            int read = file.read(offset + done, into, done, length - done);
-            if (read < 0) {
-                throw new IOException("the file has become shorter");
-            }
-            done += read;
-        }
     }
 
     @Override

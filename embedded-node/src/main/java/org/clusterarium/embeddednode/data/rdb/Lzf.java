@@ -10,6 +10,33 @@ final class Lzf {
 
     private Lzf() {}
 
+    /** Decompresses only the first {@code count} bytes. They take at most twice as many bytes of input. */
+    static void head(byte[] in, int offset, int length, byte[] out, int count) {
+        int end = offset + length;
+        int from = offset;
+        int to = 0;
+        while (to < count) {
+            if (end - from < 2) {
+                throw new RdbFormatException("Invalid LZF compressed string", offset);
+            }
+            int control = in[from++] & 0xff;
+            if (control < FIRST_COPY) {
+                for (int left = control + 1; left > 0 && to < count && from < end; left--) {
+                    out[to++] = in[from++];
+                }
+            } else {
+                int left = 2 + (control >>> 5) + (control >>> 5 == 7 ? in[from++] & 0xff : 0);
+                int source = from < end ? to - ((control & 0x1f) << 8) - (in[from++] & 0xff) - 1 : -1;
+                if (source < 0) {
+                    throw new RdbFormatException("Invalid LZF compressed string", offset);
+                }
+                for (; left > 0 && to < count; left--) {
+                    out[to++] = out[source++];
+                }
+            }
+        }
+    }
+
     /**
      * Decompresses to exactly {@code plainLength} bytes.
      *

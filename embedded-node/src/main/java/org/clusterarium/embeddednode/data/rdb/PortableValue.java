@@ -35,13 +35,12 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
      * @throws RdbFormatException if the target cannot read the value, and this program cannot convert it
      */
     public static PortableValue of(byte[] dumped, IntPredicate reads) {
-        int type = dumped[0] & 0xff;
         boolean isKnown = DumpPayload.isKnown(dumped);
-        if (reads.test(isKnown ? RdbFormat.versionWith(type) : DumpPayload.version(dumped))) {
+        if (reads.test(isKnown ? DumpPayload.oldestVersion(dumped) : DumpPayload.version(dumped))) {
             return new PortableValue(isKnown ? DumpPayload.withOldestVersion(dumped) : dumped, List.of());
         }
-        if (isArray(dumped)) {
-            throw new RdbFormatException("An array has no older form", 0);
+        if (isKnown) {
+            requireOlderForm(dumped);
         }
         Value value = read(dumped);
         if (value instanceof StreamValue stream && !reads.test(RdbFormat.VERSION_OF_REDIS_7_0)) {
@@ -62,11 +61,32 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
         return new PortableValue(DumpPayload.withOldestVersion(DumpPayload.of(value, false)), expiries);
     }
 
-    /** Whether the value is a hash with a field that expires before this Unix time. */
+    private static void requireOlderForm(byte[] dumped) {
+        String value = switch (RdbFormat.keyType(dumped[0] & 0xff)) {
+            case ARRAY -> "An array";
+            case BITMAP -> "A bitmap";
+            case PATH_HASH -> "A path hash";
+            default -> hasMemberExpiringBefore(dumped, Long.MAX_VALUE) ? "A set whose members expire" : "";
+        };
+        if (!value.isEmpty()) {
+            throw new RdbFormatException(value + " has no older form", 0);
+        }
+    }
+
+    private static boolean hasMemberExpiringBefore(byte[] dumped, long millis) {
+        return SetMember.isTypeOf(dumped[0])
+                && SetMember.read(DumpPayload.body(dumped), dumped[0]).stream()
+                        .anyMatch(member -> member.expires() && member.expireAtMillis() < millis);
+    }
+
+    /** Whether the value is a hash with a field, or a set with a member, that expires before this Unix time. */
     public static boolean hasFieldExpiringBefore(byte[] dumped, long millis) {
-        return DumpPayload.isKnown(dumped)
-                && RdbFormat.keyType(dumped[0] & 0xff) == KeyType.HASH
-                && of(dumped, version -> false).expiries().stream().anyMatch(expiry -> expiry.atMillis() < millis);
+        if (!DumpPayload.isKnown(dumped)) {
+            return false;
+        }
+        return RdbFormat.keyType(dumped[0] & 0xff) == KeyType.HASH
+                ? of(dumped, version -> false).expiries().stream().anyMatch(expiry -> expiry.atMillis() < millis)
+                : hasMemberExpiringBefore(dumped, millis);
     }
 
     /** Whether the value has a module type, which only a server with the same module can restore. */

@@ -19,7 +19,7 @@ import org.clusterarium.model.keyspace.ValueSize;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an RDB file of any size key by key. Values are not decoded but provided as DUMP payloads. Needs a few megabytes of memory, more only for a longer string.
+ * Reads an RDB file of any size key by key. Values are not decoded but provided as DUMP payloads. A higher RDB version than the known ones is no obstacle. Needs a few megabytes of memory, more only for a longer string.
  * Not thread-safe.
  */
 public final class RdbFile {
@@ -38,12 +38,18 @@ public final class RdbFile {
 
     private final boolean verifiesChecksum;
     private final FileInput in;
+    /** The image that {@link #in} reads. */
+    private final RdbSource image;
+    /** The same image, for reading a value again that is too long for the buffer. */
+    private final RdbSource longValues;
+
     private final ValueSkipper skipper;
     private final int version;
     private final Map<String, String> aux = new LinkedHashMap<>();
     private final List<String> functions = new ArrayList<>();
     private int database;
     private int type;
+    private boolean isBlessed;
     private byte[] name = new byte[TYPICAL_NAME];
     private int nameLength;
     private final ValueSize size = new ValueSize();
@@ -57,9 +63,15 @@ public final class RdbFile {
 
     private final byte[] footer = new byte[FOOTER];
 
-    private RdbFile(RdbSource source, boolean verifiesChecksum) {
-        this.verifiesChecksum = verifiesChecksum;
-        this.in = new FileInput(source, verifiesChecksum);
+    private RdbFile(RdbSource source, boolean verifiesChecksum) throws IOException {
+        byte[] head = new byte[Lz4Source.ENVELOPE_BYTES];
+        head = Arrays.copyOf(head, source.readFully(0, head, 0, head.length));
+        boolean isLz4 = Lz4Source.isEnvelope(head);
+        this.image = isLz4 ? new Lz4Source(source) : source;
+        this.longValues = isLz4 ? new Lz4Source(source) : source;
+        // a compressed file has only the checksums of its frame
+        this.verifiesChecksum = verifiesChecksum && !isLz4;
+        this.in = new FileInput(image, isLz4 ? new byte[0] : head, this.verifiesChecksum);
         this.skipper = new ValueSkipper(in, size);
         if (in.peek() == GZIP) {
             throw new RdbFormatException(Kind.COMPRESSED, "The file is compressed");
@@ -93,9 +105,11 @@ public final class RdbFile {
             try {
                 return advance();
             } catch (RdbFormatException unread) {
-                failedAt = in.offset();
+                failedAt = offset();
                 // Reports a newer format instead of damage if the checksum is right.
-                boolean isIntact = verifiesChecksum && in.reachesChecksum(!RdbFormat.isKnown(version));
+                boolean isIntact = image instanceof Lz4Source frame
+                        ? frame.isIntact()
+                        : verifiesChecksum && in.reachesChecksum(!RdbFormat.isKnown(version));
                 throw isIntact ? new RdbFormatException(Kind.NEWER, String.valueOf(unread.getMessage())) : unread;
             }
         } catch (UncheckedIOException e) {
@@ -113,7 +127,9 @@ public final class RdbFile {
             throw new RdbFormatException(Kind.APPEND_ONLY, "The file is the base of an append-only file");
         }
         try {
-            requireNoCommand();
+            if (!(image instanceof Lz4Source)) {
+                requireNoCommand();
+            }
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -127,7 +143,8 @@ public final class RdbFile {
         }
     }
 
-    private boolean advance() {
+    private boolean advance() throws IOException {
+        isBlessed = false;
         expireAtMillis = KeyspaceVisitor.NO_EXPIRY;
         while (true) {
             int opcode = in.readByte();
@@ -137,6 +154,14 @@ public final class RdbFile {
                 case RdbFormat.RESIZE -> in.skipLengths(2);
                 case RdbFormat.SLOT_INFO -> in.skipLengths(3);
                 case RdbFormat.SLOT_IMPORT -> skipSlotImport();
+                case RdbFormat.HASH_TEMPLATE -> {
+                    requireRedis("Commands inside a snapshot (opcode " + opcode + ") are not supported");
+                    skipper.templates.read(in);
+                }
+                case RdbFormat.NO_EVICT -> {
+                    requireRedis("Value type 241 is not supported");
+                    isBlessed = true;
+                }
                 case RdbFormat.EXPIRE_MILLIS -> expireAtMillis = in.readLittleEndian(8);
                 case RdbFormat.EXPIRE_SECONDS -> expireAtMillis = in.readLittleEndian(4) * 1000;
                 case RdbFormat.IDLE -> in.skipLengths(1);
@@ -158,6 +183,12 @@ public final class RdbFile {
         }
     }
 
+    private void requireRedis(String otherwise) {
+        if (version >= RdbFormat.VERSION_OF_VALKEY) {
+            throw in.damaged(otherwise);
+        }
+    }
+
     private void skipSlotImport() {
         if (version < RdbFormat.VERSION_OF_VALKEY) {
             throw in.damaged("Metadata of modules are not supported");
@@ -175,8 +206,8 @@ public final class RdbFile {
         type = opcode;
         readName();
         in.keep();
-        valueStart = in.offset();
         skipper.skip(type);
+        valueStart = skipper.start;
         valueEnd = in.offset();
         if (type == RdbFormat.TYPE_MODULE) {
             size.pack(valueEnd - valueStart, 0);
@@ -197,12 +228,15 @@ public final class RdbFile {
         in.position += nameLength;
     }
 
-    private void verifyChecksum() {
+    private void verifyChecksum() throws IOException {
         long expected = verifiesChecksum ? in.checksum() : 0;
         // files before version 5 have no checksum, and 0 means that the server did not compute one
         long stored = version < 5 ? 0 : in.readLittleEndian(8);
         if (verifiesChecksum && stored != 0 && stored != expected) {
             throw in.damaged("Wrong RDB checksum");
+        }
+        if (image instanceof Lz4Source frame) {
+            frame.finish();
         }
     }
 
@@ -243,9 +277,19 @@ public final class RdbFile {
         return size;
     }
 
-    /** How far the file has been read, in bytes. */
+    /** How far the file has been read, in bytes. In a compressed file, it advances by whole blocks. */
     public long offset() {
-        return Math.min(in.offset(), failedAt);
+        return Math.min(image instanceof Lz4Source frame ? frame.fileOffset() : in.offset(), failedAt);
+    }
+
+    /** Whether BLESS protects the key from eviction. A DUMP payload does not carry this mark. */
+    public boolean isBlessed() {
+        return isBlessed;
+    }
+
+    /** Whether the file's RDB version can have keys that are {@link #isBlessed blessed}. */
+    public boolean canHaveBlessedKeys() {
+        return version >= RdbFormat.VERSION_OF_REDIS_8_12 && version < RdbFormat.VERSION_OF_VALKEY;
     }
 
     public boolean expires() {
@@ -257,24 +301,41 @@ public final class RdbFile {
         return expireAtMillis;
     }
 
-    /** The oldest version of the format in which the value can be written as it is. */
-    public int valueVersion() {
-        return RdbFormat.versionWith(type);
+    /** The oldest RDB version whose servers can store the key as it is, with its mark. */
+    public int keyVersion() {
+        return Math.max(valueVersion(), isBlessed ? RdbFormat.VERSION_OF_REDIS_8_12 : 0);
     }
 
-    /** Bytes of the value in the file. */
+    private int valueVersion() {
+        return RdbFormat.versionWith(type, version, skipper.longestListpack);
+    }
+
+    /** Bytes of the value in a DUMP payload. */
     public long valueBytes() {
-        return valueEnd - valueStart;
+        return skipper.template.names().length + valueEnd - valueStart;
+    }
+
+    /** The type in a DUMP payload, where a hash cannot refer to a template. */
+    private int payloadType() {
+        return switch (type) {
+            case RdbFormat.TYPE_TEMPLATE_LISTPACK_REF -> RdbFormat.TYPE_TEMPLATE_LISTPACK;
+            case RdbFormat.TYPE_TEMPLATE_ARRAY_REF -> RdbFormat.TYPE_TEMPLATE_ARRAY;
+            default -> type;
+        };
+    }
+
+    private void readAgain(long offset, byte[] into, int from, int length) throws IOException {
+        if (longValues.readFully(offset, into, from, length) < length) {
+            throw new IOException("the file has become shorter");
+        }
     }
 
     /** The name of the value's module type; null for a built-in type. */
-    public @Nullable String module() throws IOException {
+    public @Nullable String module() {
         if (type != RdbFormat.TYPE_MODULE) {
             return null;
         }
-        byte[] head = new byte[(int) Math.min(MODULE_NAME_LENGTH, valueEnd - valueStart)];
-        in.read(valueStart, head, head.length);
-        long id = new RdbInput(head, 0).readUnsigned() >>> MODULE_VERSION_BITS;
+        long id = skipper.moduleId >>> MODULE_VERSION_BITS;
         StringBuilder name = new StringBuilder();
         for (int i = 0; i < MODULE_NAME_LENGTH; i++) {
             name.append(MODULE_LETTERS.charAt((int) id & 63));
@@ -292,15 +353,16 @@ public final class RdbFile {
         return new RdbInput(in.bytes, from, from + (int) valueBytes()).readString();
     }
 
-    /** The value as a DUMP payload. Only for values below 2 GB; see {@link #valueBytes}. */
+    /** The value as a DUMP payload. Only for values below 2 GB; see {@link #valueBytes}. Ask at most once for each key. */
     public byte[] payload() throws IOException {
-        byte[] value = new byte[(int) valueBytes()];
+        byte[] names = skipper.template.names();
+        byte[] value = Arrays.copyOf(names, (int) valueBytes());
         if (in.isKept()) {
-            System.arraycopy(in.bytes, in.indexOf(valueStart), value, 0, value.length);
+            System.arraycopy(in.bytes, in.indexOf(valueStart), value, names.length, value.length - names.length);
         } else {
-            in.read(valueStart, value, value.length);
+            readAgain(valueStart, value, names.length, value.length - names.length);
         }
-        return DumpPayload.of(type, value, 0, value.length);
+        return DumpPayload.of(payloadType(), valueVersion(), value, 0, value.length);
     }
 
     /** Sends a filled buffer and returns an empty one. */
@@ -318,19 +380,21 @@ public final class RdbFile {
     public CommandBuffer payload(CommandBuffer first, BufferSink sink) throws IOException {
         CommandBuffer to = first;
         to.beginWord(1 + valueBytes() + FOOTER);
-        footer[0] = (byte) type;
+        footer[0] = (byte) payloadType();
         to.part(footer, 0, 1);
-        long checksum = Crc64.of(footer, 0, 1);
+        byte[] names = skipper.template.names();
+        to.part(names, 0, names.length);
+        long checksum = Crc64.of(Crc64.of(footer, 0, 1), names, 0, names.length);
         if (in.isKept()) {
             int from = in.indexOf(valueStart);
-            int length = (int) valueBytes();
+            int length = (int) (valueEnd - valueStart);
             checksum = Crc64.of(checksum, in.bytes, from, length);
             to.part(in.bytes, from, length);
         } else {
             byte[] piece = new byte[PIECE_BYTES];
             for (long at = valueStart; at < valueEnd; at += PIECE_BYTES) {
                 int length = (int) Math.min(PIECE_BYTES, valueEnd - at);
-                in.read(at, piece, length);
+                readAgain(at, piece, 0, length);
                 checksum = Crc64.of(checksum, piece, 0, length);
                 to.part(piece, 0, length);
                 to = sink.send(to);

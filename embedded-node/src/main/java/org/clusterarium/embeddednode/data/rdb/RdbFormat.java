@@ -3,6 +3,7 @@ package org.clusterarium.embeddednode.data.rdb;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.clusterarium.embeddednode.config.ServerVersion;
+import org.clusterarium.embeddednode.data.keyspace.PackedCursor;
 import org.clusterarium.model.keyspace.KeyType;
 
 /** Numbers of the RDB format ({@code rdb.h}). */
@@ -19,12 +20,23 @@ final class RdbFormat {
     static final int VERSION_OF_REDIS_7_4 = 12;
     /** The RDB version of redis-server 8.6. It has {@link #TYPE_STREAM_4} and module metadata of keys. */
     static final int VERSION_OF_REDIS_8_6 = 13;
-    /** The RDB version of redis-server 8.8, the newest one that is known here. It has {@link #TYPE_STREAM_5} and {@link #TYPE_ARRAY}. */
+    /** The RDB version of redis-server 8.8, the newest one that the Java node loads. It has {@link #TYPE_STREAM_5} and {@link #TYPE_ARRAY}. */
     static final int VERSION_OF_REDIS_8_8 = 14;
+    /** The RDB version of Redis 8.10. It has hashes with templates. */
+    static final int VERSION_OF_REDIS_8_10 = 15;
+    /** The RDB version of Redis 8.12. It has bitmaps, sets whose members expire, and {@link #NO_EVICT}. */
+    static final int VERSION_OF_REDIS_8_12 = 17;
     /** The newest RDB version that Valkey shares with redis-server. Valkey reads no version between this and its own. */
     static final int VERSION_SHARED = 11;
     /** Valkey's own version, which has {@link #TYPE_HASH_2}. */
     static final int VERSION_OF_VALKEY = 80;
+    /** The RDB version of Valkey 9.2. It has {@link #TYPE_PATH_HASH}. */
+    static final int VERSION_OF_VALKEY_9_2 = 81;
+
+    /** Redis's opcode for the BLESS mark of the next key. */
+    static final int NO_EVICT = 0xf1;
+    /** Redis's opcode for a hash template. Valkey uses the same number for a command inside a forkless full sync. */
+    static final int HASH_TEMPLATE = 0xf2;
 
     /** Valkey's opcode for a slot that is being imported. redis-server uses the same number for module metadata of a key. */
     static final int SLOT_IMPORT = 0xf3;
@@ -66,6 +78,8 @@ final class RdbFormat {
     static final int TYPE_STREAM_3 = 21;
     /** Valkey's type of a hash in which each field has its expiry. */
     static final int TYPE_HASH_2 = 22;
+    /** Valkey's type of a path hash: paths, each with fields and values. */
+    static final int TYPE_PATH_HASH = 23;
 
     static final int TYPE_HASH_FIELD_TTL = 24;
     static final int TYPE_HASH_LISTPACK_FIELD_TTL = 25;
@@ -75,6 +89,15 @@ final class RdbFormat {
     static final int TYPE_STREAM_5 = 27;
 
     static final int TYPE_ARRAY = 28;
+    /** A hash whose field names precede its values, as DUMP writes it. In a file, the next type has the id of a template instead of the names. */
+    static final int TYPE_TEMPLATE_LISTPACK = 29;
+
+    static final int TYPE_TEMPLATE_LISTPACK_REF = 30;
+    static final int TYPE_TEMPLATE_ARRAY = 31;
+    static final int TYPE_TEMPLATE_ARRAY_REF = 32;
+    static final int TYPE_BITMAP = 33;
+    static final int TYPE_SET_LISTPACK_MEMBER_TTL = 34;
+    static final int TYPE_SET_MEMBER_TTL = 35;
 
     static final int LENGTH_14_BITS = 0x40;
     static final int LENGTH_32_BITS = 0x80;
@@ -95,13 +118,36 @@ final class RdbFormat {
 
     /** Whether this program knows all value types of the given RDB version. */
     static boolean isKnown(int version) {
-        return version <= VERSION_OF_REDIS_8_8 || version == VERSION_OF_VALKEY;
+        return version <= VERSION_OF_REDIS_8_12 || version == VERSION_OF_VALKEY || version == VERSION_OF_VALKEY_9_2;
     }
 
     /** Whether this program knows the type number in that RDB version. A later Valkey may reuse redis-server's numbers for other types. */
     static boolean isKnown(int type, int version) {
-        boolean isOnlyInRedis = type >= TYPE_HASH_FIELD_TTL && type <= TYPE_ARRAY;
-        return type <= TYPE_HASH_2 || isOnlyInRedis && version <= VERSION_OF_VALKEY;
+        if (type <= TYPE_HASH_2) {
+            return true;
+        } else if (type == TYPE_PATH_HASH) {
+            return version >= VERSION_OF_VALKEY_9_2;
+        } else if (type <= TYPE_ARRAY) {
+            return version <= VERSION_OF_VALKEY;
+        }
+        return type <= TYPE_SET_MEMBER_TTL && version >= versionWith(type) && version < VERSION_OF_VALKEY;
+    }
+
+    /**
+     * The oldest RDB version that a value can be marked with. Some servers that write 14 and 15 encode long elements of a listpack in their own way, and later
+     * servers repair these only in a value with one of these two versions.
+     *
+     * @param version in which the value was written
+     * @param longestListpack of the value, in bytes
+     */
+    static int versionWith(int type, int version, long longestListpack) {
+        return mayHaveShortBackLengths(version) && longestListpack > PackedCursor.FIRST_SHORT_BACK_LENGTH
+                ? Math.max(VERSION_OF_REDIS_8_8, versionWith(type))
+                : versionWith(type);
+    }
+
+    static boolean mayHaveShortBackLengths(int version) {
+        return version == VERSION_OF_REDIS_8_8 || version == VERSION_OF_REDIS_8_10;
     }
 
     /** The oldest RDB version that has the given type, which must be a known one. */
@@ -113,6 +159,10 @@ final class RdbFormat {
             case TYPE_HASH_FIELD_TTL, TYPE_HASH_LISTPACK_FIELD_TTL -> VERSION_OF_REDIS_7_4;
             case TYPE_STREAM_4 -> VERSION_OF_REDIS_8_6;
             case TYPE_STREAM_5, TYPE_ARRAY -> VERSION_OF_REDIS_8_8;
+            case TYPE_TEMPLATE_LISTPACK, TYPE_TEMPLATE_LISTPACK_REF, TYPE_TEMPLATE_ARRAY, TYPE_TEMPLATE_ARRAY_REF ->
+                VERSION_OF_REDIS_8_10;
+            case TYPE_BITMAP, TYPE_SET_LISTPACK_MEMBER_TTL, TYPE_SET_MEMBER_TTL -> VERSION_OF_REDIS_8_12;
+            case TYPE_PATH_HASH -> VERSION_OF_VALKEY_9_2;
             case TYPE_STREAM_1 -> VERSION_WRITTEN;
             default -> VERSION_OF_REDIS_4;
         };
@@ -123,10 +173,13 @@ final class RdbFormat {
         return switch (type) {
             case TYPE_STRING -> KeyType.STRING;
             case TYPE_LIST, TYPE_LIST_ZIPLIST, TYPE_QUICKLIST_ZIPLISTS, TYPE_QUICKLIST -> KeyType.LIST;
-            case TYPE_SET, TYPE_SET_INTSET, TYPE_SET_LISTPACK -> KeyType.SET;
+            case TYPE_SET, TYPE_SET_INTSET, TYPE_SET_LISTPACK, TYPE_SET_LISTPACK_MEMBER_TTL, TYPE_SET_MEMBER_TTL ->
+                KeyType.SET;
             case TYPE_ZSET_TEXT, TYPE_ZSET, TYPE_ZSET_ZIPLIST, TYPE_ZSET_LISTPACK -> KeyType.SORTED_SET;
             case TYPE_STREAM_1, TYPE_STREAM_2, TYPE_STREAM_3, TYPE_STREAM_4, TYPE_STREAM_5 -> KeyType.STREAM;
             case TYPE_ARRAY -> KeyType.ARRAY;
+            case TYPE_BITMAP -> KeyType.BITMAP;
+            case TYPE_PATH_HASH -> KeyType.PATH_HASH;
             case TYPE_MODULE_OLD, TYPE_MODULE -> KeyType.MODULE;
             default -> KeyType.HASH;
         };

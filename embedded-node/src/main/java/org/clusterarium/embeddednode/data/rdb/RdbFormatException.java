@@ -12,7 +12,9 @@ public final class RdbFormatException extends RuntimeException {
         /** The file is an append-only file or a part of one, so some keys exist only as commands. */
         APPEND_ONLY,
         /** The file is compressed with gzip. */
-        COMPRESSED
+        COMPRESSED,
+        /** Valkey has written the file with {@code rdbcompression zstd}, which needs a special build. */
+        ZSTD
     }
 
     private final Kind kind;

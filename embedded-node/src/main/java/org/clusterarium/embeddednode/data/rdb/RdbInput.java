@@ -1,6 +1,7 @@
 package org.clusterarium.embeddednode.data.rdb;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.clusterarium.embeddednode.resp.Decimal;
 
 /** Reads the primitives of the RDB format from an array; every read checks that the bytes are there. */
@@ -12,12 +13,13 @@ class RdbInput {
     private static final int LONGEST_STRING = 512 << 20;
 
     private static final int LONGEST_NUMBER = 20;
+    private static final int HEAD_BYTES = 20;
 
     byte[] bytes;
     int end;
     int position;
-    /** The entry count that {@link #skipPacked} read last. */
-    long entries;
+    /** The first bytes of the value that {@link #skipPacked} has skipped last. */
+    final byte[] head = new byte[HEAD_BYTES];
 
     RdbInput(byte[] bytes, int offset) {
         this(bytes, offset, bytes.length);
@@ -232,30 +234,33 @@ class RdbInput {
     }
 
     /**
-     * Skips a packed value such as a listpack, and stores the entry count from its header in {@link #entries}.
+     * Skips a packed value such as a listpack, and stores its first bytes in {@link #head}.
      *
-     * @param at the offset of the count in the decompressed value
+     * @param wanted how many of them are needed; zeros stand for those that the value lacks
      * @return the decompressed length
      */
-    long skipPacked(int at, int width) {
+    long skipPacked(int wanted) {
         need(1);
         boolean isCompressed = (bytes[position] & 0xff) == RdbFormat.LZF;
         position += isCompressed ? 1 : 0;
         long length = readLength();
         long plain = isCompressed ? readDecompressedLength(length) : length;
-        need(Math.min(length, 1 + at + width));
-        if (!isCompressed) {
-            entries = plain < at + width ? 0 : littleEndian(bytes, position + at, width);
-        } else if (length > at + width && bytes[position] >= at + width - 1 && bytes[position] < Lzf.FIRST_COPY) {
-            // the compressed data begin with a literal run that covers the count
-            entries = littleEndian(bytes, position + 1 + at, width);
+        int count = (int) Math.min(plain, wanted);
+        int stored = (int) Math.min(length, 2 * wanted + 1);
+        need(stored);
+        if (isCompressed) {
+            Lzf.head(bytes, position, stored, head, count);
         } else {
-            need(length);
-            byte[] value = Lzf.decompress(bytes, position, (int) length, (int) Math.min(Integer.MAX_VALUE - 8, plain));
-            entries = plain < at + width ? 0 : littleEndian(value, at, width);
+            System.arraycopy(bytes, position, head, 0, count);
         }
+        Arrays.fill(head, count, wanted, (byte) 0);
         skip(length);
         return plain;
+    }
+
+    /** A little-endian number in {@link #head}. */
+    long inHead(int at, int width) {
+        return littleEndian(head, at, width);
     }
 
     private static long littleEndian(byte[] from, int at, int width) {

@@ -14,4 +14,17 @@ public interface RdbSource {
      * @return number of bytes read; negative at the end
      */
     int read(long offset, byte[] into, int from, int maxLength) throws IOException;
+
+    /** Reads {@code length} bytes, and fewer only at the end. Returns their number. */
+    default int readFully(long offset, byte[] into, int from, int length) throws IOException {
+        int done = 0;
+        while (done < length) {
+            int read = read(offset + done, into, from + done, length - done);
+            if (read < 0) {
+                break;
+            }
+            done += read;
+        }
+        return done;
+    }
 }

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
+import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.embeddednode.data.keyspace.SetValue;
 import org.clusterarium.embeddednode.data.keyspace.SortedSetValue;
 import org.clusterarium.embeddednode.data.keyspace.StreamGroup;
@@ -31,7 +32,7 @@ public final class SameValue {
     /**
      * Whether two payloads hold the same value.
      *
-     * @param withFieldExpiry whether hash fields must also expire at the same times
+     * @param withFieldExpiry whether hash fields and set members must also expire at the same times
      */
     public static boolean in(byte[] one, byte[] other, boolean withFieldExpiry) {
         if (one.length <= FOOTER || other.length <= FOOTER) {
@@ -41,13 +42,9 @@ public final class SameValue {
             return true;
         }
         try {
-            if (PortableValue.isArray(one) && PortableValue.isArray(other)) {
-                return array(one).equals(array(other));
-            }
-            Value first = PortableValue.read(one);
-            Value second = PortableValue.read(other);
-            return first.type() == second.type()
-                    && content(first, withFieldExpiry).equals(content(second, withFieldExpiry));
+            return canCompare(one, other)
+                    && RdbFormat.keyType(one[0] & 0xff) == RdbFormat.keyType(other[0] & 0xff)
+                    && content(one, withFieldExpiry).equals(content(other, withFieldExpiry));
         } catch (RdbFormatException unreadable) {
             return false;
         }
@@ -62,14 +59,43 @@ public final class SameValue {
         return DumpPayload.isKnown(payload) && !PortableValue.isModuleValue(payload);
     }
 
-    private static List<ByteBuffer> array(byte[] payload) {
-        return new ArrayReader(new RdbInput(payload, 1, payload.length - FOOTER)).content();
+    private static List<ByteBuffer> content(byte[] payload, boolean withFieldExpiry) {
+        int type = payload[0] & 0xff;
+        RdbInput in = DumpPayload.body(payload);
+        return switch (type) {
+            case RdbFormat.TYPE_ARRAY -> new ArrayReader(in).content();
+            case RdbFormat.TYPE_BITMAP -> RoaringReader.content(in);
+            case RdbFormat.TYPE_PATH_HASH -> pathHash(in);
+            case RdbFormat.TYPE_SET_LISTPACK_MEMBER_TTL, RdbFormat.TYPE_SET_MEMBER_TTL ->
+                SetMember.read(in, type).stream()
+                        .map(member -> member(
+                                member.name(), withFieldExpiry ? member.expireAtMillis() : KeyspaceVisitor.NO_EXPIRY))
+                        .sorted()
+                        .toList();
+            default -> content(PortableValue.read(payload), withFieldExpiry);
+        };
+    }
+
+    private static List<ByteBuffer> pathHash(RdbInput in) {
+        List<ByteBuffer> parts = new ArrayList<>();
+        for (long paths = in.readItemCount(); paths > 0; paths--) {
+            byte[] path = in.readString();
+            for (long fields = in.readItemCount(); fields > 0; fields--) {
+                parts.add(pair(path, pair(in.readString(), in.readString()).array()));
+            }
+        }
+        Collections.sort(parts);
+        return parts;
+    }
+
+    private static ByteBuffer member(byte[] name, long expireAtMillis) {
+        return pair(name, bytes((double) expireAtMillis));
     }
 
     private static List<ByteBuffer> content(Value value, boolean withFieldExpiry) {
         List<ByteBuffer> parts = new ArrayList<>();
         if (value instanceof SetValue set) {
-            set.forEachMember(member -> parts.add(ByteBuffer.wrap(member)));
+            set.forEachMember(member -> parts.add(member(member, KeyspaceVisitor.NO_EXPIRY)));
         } else if (value instanceof HashValue hash) {
             hash.forEachField((field, text) -> parts.add(pair(
                     field,

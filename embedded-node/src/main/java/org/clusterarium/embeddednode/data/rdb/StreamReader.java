@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.embeddednode.data.keyspace.MalformedListpackException;
+import org.clusterarium.embeddednode.data.keyspace.PackedCursor;
 import org.clusterarium.embeddednode.data.keyspace.StreamConsumer;
 import org.clusterarium.embeddednode.data.keyspace.StreamGroup;
 import org.clusterarium.embeddednode.data.keyspace.StreamId;
@@ -80,7 +81,7 @@ final class StreamReader {
 
     private void readNode(StreamId first, byte[] listpack) {
         try {
-            if (!stream.addNode(StreamNode.read(first, listpack))) {
+            if (!stream.addNode(StreamNode.read(first, PackedCursor.withUsualBackLengths(listpack)))) {
                 throw in.damaged("Stream entries out of order");
             }
         } catch (MalformedListpackException damage) {

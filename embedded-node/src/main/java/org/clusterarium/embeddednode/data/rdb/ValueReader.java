@@ -22,7 +22,7 @@ import org.clusterarium.model.keyspace.ValueSize;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the body of a value in any form that a server from redis 2.6 to 8.8 and Valkey 9 writes ({@code rdbLoadObject}). Memory taken is
+ * Reads the body of a value in any form that a server from redis 2.6 to 8.10 and Valkey 9.1 writes ({@code rdbLoadObject}). Memory taken is
  * bounded by the bytes that are there and what they decompress to.
  */
 final class ValueReader {
@@ -57,6 +57,8 @@ final class ValueReader {
             case RdbFormat.TYPE_HASH_ZIPMAP -> hash(Ziplist.zipmap(in.readString()));
             case RdbFormat.TYPE_HASH_ZIPLIST -> hash(Ziplist.elements(in.readString()));
             case RdbFormat.TYPE_HASH_LISTPACK -> hash(Listpack.elements(in.readString()));
+            case RdbFormat.TYPE_TEMPLATE_LISTPACK, RdbFormat.TYPE_TEMPLATE_ARRAY -> hash(HashTemplates.pairs(in, type));
+            case RdbFormat.TYPE_SET_LISTPACK_MEMBER_TTL, RdbFormat.TYPE_SET_MEMBER_TTL -> setWithoutExpiry(type);
             case RdbFormat.TYPE_HASH_2 -> valkeyHashWithExpiry();
             case RdbFormat.TYPE_HASH_FIELD_TTL -> redisHashWithExpiry();
             case RdbFormat.TYPE_HASH_LISTPACK_FIELD_TTL -> listpackHashWithExpiry();
@@ -154,6 +156,15 @@ final class ValueReader {
             }
         }
         return members.isEmpty() ? null : set;
+    }
+
+    /** Reads a set whose members can expire, if none does. A server keeps this form after SPERSIST. */
+    private @Nullable Value setWithoutExpiry(int type) {
+        List<SetMember> members = SetMember.read(in, type);
+        if (members.stream().anyMatch(SetMember::expires)) {
+            throw in.damaged("Sets whose members expire are not supported");
+        }
+        return set(members.stream().map(SetMember::name).toList());
     }
 
     private @Nullable Value hash(List<byte[]> pairs) {
@@ -323,7 +334,7 @@ final class ValueReader {
         static List<byte[]> elements(byte[] blob) {
             try {
                 List<byte[]> elements = new ArrayList<>();
-                PackedCursor cursor = PackedCursor.of(blob);
+                PackedCursor cursor = PackedCursor.of(PackedCursor.withUsualBackLengths(blob));
                 while (cursor.hasNext()) {
                     cursor.next();
                     elements.add(cursor.word());

@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.data.rdb;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
 import org.clusterarium.model.keyspace.ValueSize;
 
-/** Finds the end of a value without decoding it ({@code rdbLoadObject}). Knows every form that {@link ValueReader} reads, arrays, and those of modules. */
+/** Finds the end of a value without decoding it ({@code rdbLoadObject}). Knows every type of {@link RdbFormat}. */
 final class ValueSkipper {
     private static final int RAW_ID_BYTES = 16;
     /** The kind of a list node that holds one long element. */
@@ -21,6 +21,15 @@ final class ValueSkipper {
 
     private final RdbInput in;
     private final ValueSize size;
+    final HashTemplates templates = new HashTemplates();
+    /** The template that the last value refers to. */
+    HashTemplates.Template template = HashTemplates.NONE;
+    /** The offset of the last value, after the id of its template if that stands alone. */
+    long start;
+    /** Bytes of the longest listpack of the last value, unless that is a stream or has a template. */
+    long longestListpack;
+    /** The id of the data type of the last value of a module. */
+    long moduleId;
 
     /**
      * Creates the skipper.
@@ -38,6 +47,9 @@ final class ValueSkipper {
      * @throws RdbFormatException if the value is damaged, or its type is unknown
      */
     void skip(int type) {
+        template = HashTemplates.NONE;
+        start = in.offset();
+        longestListpack = 0;
         if (type == RdbFormat.TYPE_STRING) {
             string();
             return;
@@ -88,11 +100,11 @@ final class ValueSkipper {
                         listpack(1);
                     }
                 });
-            default -> streamArrayOrModule(type);
+            default -> otherType(type);
         }
     }
 
-    private void streamArrayOrModule(int type) {
+    private void otherType(int type) {
         switch (type) {
             case RdbFormat.TYPE_STREAM_1,
                     RdbFormat.TYPE_STREAM_2,
@@ -100,11 +112,61 @@ final class ValueSkipper {
                     RdbFormat.TYPE_STREAM_4,
                     RdbFormat.TYPE_STREAM_5 -> stream(type);
             case RdbFormat.TYPE_ARRAY -> new ArrayReader(in).skip(size);
+            case RdbFormat.TYPE_TEMPLATE_LISTPACK_REF -> templateListpack();
+            case RdbFormat.TYPE_TEMPLATE_ARRAY_REF -> templateArray();
+            case RdbFormat.TYPE_BITMAP -> RoaringReader.skip(in, size);
+            case RdbFormat.TYPE_SET_LISTPACK_MEMBER_TTL -> {
+                in.skip(8);
+                listpack(2);
+                size.expires();
+            }
+            case RdbFormat.TYPE_SET_MEMBER_TTL -> expiringMembers();
+            case RdbFormat.TYPE_PATH_HASH -> paths();
             case RdbFormat.TYPE_MODULE -> {
-                in.readUnsigned();
+                moduleId = in.readUnsigned();
                 module();
             }
             default -> throw in.damaged("Value type " + type + " is not supported");
+        }
+    }
+
+    private void templateListpack() {
+        long bytes = in.skipPacked(HashTemplates.HEAD_WITH_ID);
+        template = templates.ofListpack(in);
+        size.pack(bytes, template.fields());
+    }
+
+    private void templateArray() {
+        template = templates.get(in.readLength(), in);
+        start = in.offset();
+        for (long left = template.fields(); left > 0; left--) {
+            size.templateValue(in.skipString());
+        }
+    }
+
+    private void expiringMembers() {
+        in.skip(8);
+        for (long left = in.readLength(); left > 0; left--) {
+            if (in.readUnsigned() != 0) {
+                size.expires();
+            }
+            size.element(in.skipString());
+        }
+    }
+
+    private void paths() {
+        for (long paths = in.readLength(); paths > 0; paths--) {
+            long path = in.skipString();
+            long fields = in.readLength();
+            long bytes = 0;
+            long longest = 0;
+            for (long left = fields; left > 0; left--) {
+                long field = in.skipString();
+                long value = in.skipString();
+                bytes += field + value;
+                longest = Math.max(longest, Math.max(field, value));
+            }
+            size.path(path, fields, bytes, longest);
         }
     }
 
@@ -123,18 +185,19 @@ final class ValueSkipper {
     }
 
     private void listpack(int each) {
-        packed(4, 2, each);
+        longestListpack = Math.max(longestListpack, packed(4, 2, each));
     }
 
     /**
-     * Skips a packed value.
+     * Skips a packed value, and returns its length.
      *
      * @param at the offset of the entry count in its header
      * @param each the number of entries per element
      */
-    private void packed(int at, int width, int each) {
-        long bytes = in.skipPacked(at, width);
-        size.pack(bytes, in.entries / each);
+    private long packed(int at, int width, int each) {
+        long bytes = in.skipPacked(at + width);
+        size.pack(bytes, in.inHead(at, width) / each);
+        return bytes;
     }
 
     /**

@@ -21,7 +21,7 @@ class NewerValuesTest {
 
     @Test
     void anUnknownFormIsPassedOnUnreadOrRefused() {
-        byte[] newer = payload("1d 01 61", 15);
+        byte[] newer = payload("28 01 61", 15);
         assertThat(PortableValue.of(newer, version -> version <= 15).payload()).isEqualTo(newer);
         assertThatThrownBy(() -> PortableValue.of(newer, version -> version <= 14))
                 .hasMessageContaining("newer than this program");
@@ -30,7 +30,7 @@ class NewerValuesTest {
         assertThat(PortableValue.isArray(ofValkey)).isFalse();
         assertThat(PortableValue.of(ofValkey, version -> version == 81).payload())
                 .isEqualTo(ofValkey);
-        assertThat(SameValue.canCompare(newer, payload("1d 01 62", 15))).isFalse();
+        assertThat(SameValue.canCompare(newer, payload("28 01 62", 15))).isFalse();
     }
 
     @Test

@@ -21,7 +21,7 @@ class RdbFileTest {
     private static final int LONG = 20 << 20;
 
     /** Gives a few bytes at a time, as a file may. */
-    private record Image(byte[] bytes) implements RdbSource {
+    record Image(byte[] bytes) implements RdbSource {
         private static final int MAX = 100_000;
 
         @Override
@@ -38,7 +38,7 @@ class RdbFileTest {
     }
 
     /** The payload of each key by its name, taken out of the commands in which it is sent. */
-    private static Map<String, byte[]> payloads(byte[] image) throws IOException {
+    static Map<String, byte[]> payloads(byte[] image) throws IOException {
         Map<String, byte[]> payloads = new TreeMap<>();
         RdbFile rdb = RdbFile.open(new Image(image), true);
         while (rdb.next()) {
@@ -112,7 +112,7 @@ class RdbFileTest {
         assertThat(compared).isGreaterThan(50);
     }
 
-    private static byte[] withLongValues() {
+    static byte[] withLongValues() {
         RdbWriter writer = new RdbWriter(false);
         ListValue list = DumpVectors.VALUES.list();
         for (int i = 0; i < 40; i++) {

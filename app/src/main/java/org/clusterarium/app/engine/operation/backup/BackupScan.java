@@ -94,6 +94,25 @@ public final class BackupScan {
         return new BackupContent(place, fingerprint, keys, versions, modules, databases, memoryBytes, List.of(bytes));
     }
 
+    /** Whether a restore from this folder has to send BLESS. False if the files cannot be read, because the restore then refuses anyway. Blocks. */
+    public static boolean hasBlessedKeys(Path folder) {
+        try {
+            for (BackupFiles.Shard shard : new BackupFiles(folder).shards()) {
+                try (ShardFile source = new ShardFile(shard.file())) {
+                    RdbFile file = RdbFile.open(source, false);
+                    while (file.canHaveBlessedKeys() && file.next()) {
+                        if (file.isBlessed()) {
+                            return true;
+                        }
+                    }
+                }
+            }
+            return false;
+        } catch (IOException | RdbFormatException | RefusedException unread) {
+            return false;
+        }
+    }
+
     /** Keys of a file that have not expired by now. */
     static long unexpiredKeys(BackupFiles.Shard shard, boolean withoutModules) throws IOException {
         Shard found = Shard.read(shard, System.currentTimeMillis());
@@ -165,7 +184,7 @@ public final class BackupScan {
             }
         }
 
-        private void add(RdbFile file, SlotSet slots, long now) throws IOException {
+        private void add(RdbFile file, SlotSet slots, long now) {
             int slot = HashSlot.of(file.key());
             if (!slots.contains(slot)) {
                 return;
@@ -178,14 +197,13 @@ public final class BackupScan {
             bytes[slot] += file.key().length + file.valueBytes();
             databases = Math.max(databases, file.database() + 1);
             @Nullable String module = file.module();
-            if (module != null) {
+            if (module == null) {
+                keys++;
+            } else {
                 modules.merge(module, 1L, Long::sum);
-                return;
             }
-            keys++;
-            versions[file.valueVersion()]++;
-            if (versions[file.valueVersion()] == 1) {
-                examples[file.valueVersion()] = KeyName.of(file.key());
+            if ((module == null || file.isBlessed()) && versions[file.keyVersion()]++ == 0) {
+                examples[file.keyVersion()] = KeyName.of(file.key());
             }
         }
     }

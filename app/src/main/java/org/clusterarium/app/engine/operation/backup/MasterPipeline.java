@@ -67,12 +67,14 @@ final class MasterPipeline {
      */
     record Batch(CommandBuffer commands, int replies, List<Copy> copies, long keys, int database) {}
 
-    /** A key that may exist already. It is sent by RESTORE, and then read by DUMP if its payload is given. */
+    /** A key that may exist already. It is sent by RESTORE, gets its BLESS mark, and is then read by DUMP if its payload is given. */
     static final class Copy {
         private final byte[] key;
         private final byte @Nullable [] payload;
+        private final boolean isBlessed;
 
-        Copy(byte[] key, byte @Nullable [] payload) {
+        Copy(byte[] key, byte @Nullable [] payload, boolean isBlessed) {
+            this.isBlessed = isBlessed;
             this.key = key;
             this.payload = payload;
         }
@@ -225,7 +227,7 @@ final class MasterPipeline {
         for (int i = 0; i < batch.replies(); i++) {
             NodeReply reply = writer.reply();
             hasMetKeys = isExisting(reply);
-            if (hasMetKeys || !reply.isOk()) {
+            if (hasMetKeys || isRefusal(reply)) {
                 fail(Reason.fromReply(reply));
                 return;
             }
@@ -235,6 +237,13 @@ final class MasterPipeline {
             if (!reply.isOk() && !isExisting(reply)) {
                 fail(Reason.fromReply(reply));
                 return;
+            }
+            if (copy.isBlessed) {
+                NodeReply blessed = writer.reply();
+                if (isRefusal(blessed)) {
+                    fail(Reason.fromReply(blessed));
+                    return;
+                }
             }
             byte[] payload = copy.payload;
             NodeReply dump = payload == null ? reply : writer.reply();
@@ -249,6 +258,11 @@ final class MasterPipeline {
             }
         }
         sentKeys.addAndGet(batch.keys());
+    }
+
+    /** BLESS finds no key if that has expired on its way, which is no failure. */
+    private static boolean isRefusal(NodeReply reply) {
+        return !reply.isOk() && !reply.complaint().startsWith("ERR no such key");
     }
 
     /** Whether RESTORE or MSETNX has written nothing, because a key exists. */

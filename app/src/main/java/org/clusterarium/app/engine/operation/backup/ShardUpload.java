@@ -12,6 +12,7 @@ import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
 import org.clusterarium.app.engine.keys.ShardFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.HashSlot;
@@ -19,7 +20,7 @@ import org.clusterarium.model.topology.SlotSet;
 
 /**
  * Reads one file of a backup, and hands its keys to the pipelines of the masters that own their slots. Strings go by MSETNX, everything else as it is in the file by
- * RESTORE, which spares this program the decoding. Neither replaces a key.
+ * RESTORE, which spares this program the decoding. Neither replaces a key. BLESS follows for a key that has this mark.
  */
 final class ShardUpload implements SlotGroups.CommandSink {
     /** Maximum length of a string that is sent by MSETNX. Longer ones gain nothing from it. */
@@ -125,7 +126,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
         }
         counts[slot]++;
         expires |= file.expires();
-        byte[] text = file.expires() || expectsKeys ? null : file.text(MAX_TEXT);
+        byte[] text = file.expires() || file.isBlessed() || expectsKeys ? null : file.text(MAX_TEXT);
         if (text == null) {
             restore(file, slot);
         } else {
@@ -168,13 +169,17 @@ final class ShardUpload implements SlotGroups.CommandSink {
             if (isAbsolute) {
                 part.commands.word(ABSOLUTE);
             }
+            if (file.isBlessed()) {
+                part.commands.add(NodeCommand.of("BLESS", "SET", file.key(), "NO-EVICT"));
+                part.replies += expectsKeys ? 0 : 1;
+            }
             if (payload != null) {
                 to.begin(2);
                 to.word(DUMP);
                 to.word(file.key());
             }
             if (expectsKeys) {
-                part.copies.add(new MasterPipeline.Copy(file.key(), payload));
+                part.copies.add(new MasterPipeline.Copy(file.key(), payload, file.isBlessed()));
             }
             added(slot, 1);
             if (isLong) {

@@ -1,9 +1,11 @@
 package org.clusterarium.app.engine.operation.step;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.backup.BackupScan;
 import org.clusterarium.app.engine.operation.backup.DataRestore;
 import org.clusterarium.app.engine.operation.backup.TargetCluster;
 import org.clusterarium.model.operation.Verification;
@@ -27,6 +29,9 @@ record RestoreStep(StepContext context, PlanStep.RestoreData step) implements St
                 .forEach(master ->
                         rights.at(master.id(), "info", "msetnx", "restore-asking", "cluster|countkeysinslot"));
         masters().forEach(master -> rights.atEach(context.replicasOf(master), "info"));
+        if (BackupScan.hasBlessedKeys(Path.of(step.folder()))) {
+            rights.atEach(masters(), "bless|set");
+        }
     }
 
     private List<NodeId> masters() {

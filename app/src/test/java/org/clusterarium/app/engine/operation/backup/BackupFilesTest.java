@@ -57,12 +57,12 @@ class BackupFilesTest {
 
     @Test
     void aSoundFileWithAnUnknownTypeIsKeptButNotVerifiedAndNeverCalledDamaged() throws IOException {
-        assertThat(save(FORMER, 7000, image("REDIS0015", 0)).outcome()).isEqualTo(Verification.Outcome.PASSED);
-        byte[] withoutChecksum = image("REDIS0015", 29);
+        assertThat(save(FORMER, 7000, image("REDIS0018", 0)).outcome()).isEqualTo(Verification.Outcome.PASSED);
+        byte[] withoutChecksum = image("REDIS0018", 36);
         ByteBuffer.wrap(withoutChecksum).putLong(15, 0);
 
         for (byte[] image :
-                List.of(image("REDIS0015", 29), image("REDIS0014", 40), image("VALKEY081", 28), withoutChecksum)) {
+                List.of(image("REDIS0018", 36), image("REDIS0014", 40), image("VALKEY081", 28), withoutChecksum)) {
             Verification result = save(FORMER, 7000, image);
             new BackupFiles(folder).save(CLUSTER);
 
