@@ -95,7 +95,7 @@ public record ClusterObservation(
         return of(later).map(seen -> new ClusterObservation(seen.views, seen.hosts, now, Map.of(), configuration));
     }
 
-    private static Map<NodeId, ServerState> updated(
+    static Map<NodeId, ServerState> updated(
             Map<NodeId, ServerState> earlier, DeploymentSnapshot snapshot, boolean isClusterUp) {
         Map<NodeId, ServerState> servers = new TreeMap<>();
         for (NodeStatus status : snapshot.nodes().values()) {

@@ -54,7 +54,10 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
 
     /** Whether nothing is known against a failover, but the checks could not prove that it would work. */
     public boolean isFailoverUnproven() {
-        return isProvided() || findings.stream().anyMatch(SentinelFinding.RightsHidden.class::isInstance);
+        return isProvided()
+                || findings.stream()
+                        .anyMatch(finding -> finding instanceof SentinelFinding.RightsHidden
+                                || finding instanceof ReplicationFinding.RaftCluster);
     }
 
     /** Whether the servers belong to a managed service, so that this program cannot tell what follows a failure. */

@@ -63,6 +63,9 @@ public final class HealthCheck {
         if (merged.has(Capability.EPOCHS)) {
             findings.addAll(SlotCheck.epochs(observation, merged));
         }
+        if (merged.has(Capability.CONSENSUS)) {
+            findings.add(new ReplicationFinding.RaftCluster());
+        }
         findings.addAll(WriteCheck.check(observation, merged));
         findings.addAll(PlacementCheck.check(merged, observation));
         // a dead master is still listed while a replica follows it
@@ -86,7 +89,10 @@ public final class HealthCheck {
         }
         findings.addAll(ConfigurationCheck.check(observation.configuration(), merged.has(Capability.BUS)));
         ConfigurationCheck.checkVersions(observation.facts()).ifPresent(findings::add);
-        return merged.has(Capability.SLOTS) ? withSilentMasters(findings, observation, merged) : List.copyOf(findings);
+        // the finding of a silent master predicts its failover
+        return merged.has(Capability.SLOTS) && !merged.has(Capability.CONSENSUS)
+                ? withSilentMasters(findings, observation, merged)
+                : List.copyOf(findings);
     }
 
     private static List<Finding> withSilentMasters(

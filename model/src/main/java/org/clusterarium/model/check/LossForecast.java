@@ -2,7 +2,6 @@ package org.clusterarium.model.check;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,7 @@ import org.clusterarium.model.topology.SlotSet;
 /**
  * Predicts what happens if a set of nodes fails at once, by the rules of {@code cluster.c}.
  * Masters with slots vote, and dead ones still count towards the required majority (clusterSendFailoverAuthIfNeeded, clusterUpdateState).
- * The replica with the largest offset requests votes first (clusterGetSlaveRank); one with the nofailover flag never does.
+ * Replicas request votes in the order of {@link ReplicaRank}; one with the nofailover flag never does.
  *
  * @param votes the masters with slots; the surviving ones can vote
  * @param shards the outcome for every shard that loses its master, ordered by lowest slot
@@ -62,7 +61,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<ShardOutcome> sh
         for (ClusterNode owner : owners) {
             if (lost.contains(owner.id())) {
                 List<NodeId> candidates = votes.hasMajority() && topology.has(Capability.ELECTION)
-                        ? candidates(topology, facts, lost, owner.id())
+                        ? candidates(topology, facts, lost, owner)
                         : List.of();
                 fates.add(new ShardOutcome(owner.id(), owner.slots(), candidates, lag(facts, owner.id(), candidates)));
             }
@@ -72,12 +71,18 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<ShardOutcome> sh
 
     /** Forecasts a loss at a moment. Nodes that have just died count as dead, though no other node may have noticed it yet. */
     public static LossForecast of(DeploymentSnapshot shown, Collection<NodeId> dying) {
+        return of(shown, Map.of(), dying);
+    }
+
+    /** @param surveyed what an earlier survey has found out about the servers, such as their priorities */
+    public static LossForecast of(
+            DeploymentSnapshot shown, Map<NodeId, ServerState> surveyed, Collection<NodeId> dying) {
         Set<NodeId> dead = dead(shown);
         ClusterTopology known = shown.topology()
                 .with(shown.topology().nodes().stream()
                         .map(node -> dead.contains(node.id()) ? suspected(node) : node)
                         .toList());
-        return of(known, ClusterObservation.serversOf(shown), dying);
+        return of(known, ClusterObservation.updated(surveyed, shown, false), dying);
     }
 
     /**
@@ -115,13 +120,14 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<ShardOutcome> sh
     }
 
     private static List<NodeId> candidates(
-            ClusterTopology topology, Map<NodeId, ServerState> facts, Set<NodeId> lost, NodeId master) {
-        return topology.replicasOf(master).stream()
+            ClusterTopology topology, Map<NodeId, ServerState> facts, Set<NodeId> lost, ClusterNode master) {
+        return topology.replicasOf(master.id()).stream()
                 .filter(replica -> !lost.contains(replica.id()) && !replica.has(NodeFlag.NOFAILOVER))
                 .filter(replica -> keepsUp(topology, facts, replica))
                 .map(ClusterNode::id)
-                .sorted(Comparator.comparingLong((NodeId replica) -> -offset(facts, replica))
-                        .thenComparing(Comparator.naturalOrder()))
+                .filter(replica ->
+                        !facts.getOrDefault(replica, ServerState.UNKNOWN).waitsForData())
+                .sorted(ReplicaRank.bestFirst(master, facts))
                 .toList();
     }
 

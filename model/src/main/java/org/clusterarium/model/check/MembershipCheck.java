@@ -321,6 +321,7 @@ public final class MembershipCheck {
         boolean hasKeys = observation.facts().values().stream().anyMatch(facts -> facts.keys() > 0);
         return replicas.stream()
                 .filter(replica -> !hasKeys || !observation.factsOf(replica).hasNoData())
+                .filter(replica -> !observation.factsOf(replica).waitsForData())
                 .toList();
     }
 

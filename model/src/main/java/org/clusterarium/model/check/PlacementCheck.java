@@ -72,7 +72,7 @@ public final class PlacementCheck {
         PlacementCheck check = new PlacementCheck(topology, hostOf, facts);
         check.checkMasters();
         check.checkReplicas();
-        if (topology.has(Capability.BUS)) {
+        if (topology.has(Capability.BUS) && !topology.has(Capability.CONSENSUS)) {
             check.checkMajority();
         }
         return List.copyOf(check.findings);
@@ -121,11 +121,12 @@ public final class PlacementCheck {
 
     /** Whether a replica could be promoted: it has not failed, has an address, may fail over, and is not cut off from a live master. */
     private boolean canTakeOver(ClusterNode replica, ClusterNode master) {
-        boolean isCutOff = master.isUsable()
-                && !facts.getOrDefault(replica.id(), ServerState.UNKNOWN).masterLinkUp();
+        ServerState own = facts.getOrDefault(replica.id(), ServerState.UNKNOWN);
+        boolean isCutOff = master.isUsable() && !own.masterLinkUp();
         return !replica.has(NodeFlag.FAIL)
                 && !replica.has(NodeFlag.NOADDR)
                 && !replica.has(NodeFlag.NOFAILOVER)
+                && !own.waitsForData()
                 && !isCutOff;
     }
 

@@ -216,6 +216,11 @@ public sealed interface ReplicationFinding extends Finding {
     @WireName("NoElection")
     record NoElection(String product) implements ReplicationFinding {}
 
+    /** The nodes use Raft instead of gossip. This program cannot tell which failures they survive. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.HEALTHY, remedy = Remedy.DECIDE)
+    @WireName("RaftCluster")
+    record RaftCluster() implements ReplicationFinding {}
+
     /** The servers are of a product that only answers as Redis does. This program watches them, but does not change their roles or slots. */
     @Judgement(area = Area.REPLICATION, state = HealthState.HEALTHY, remedy = Remedy.DECIDE)
     @WireName("OtherProduct")

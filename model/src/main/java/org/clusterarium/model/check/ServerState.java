@@ -69,7 +69,8 @@ public record ServerState(
             ConfigAccess config,
             UserLogins logins,
             ReplicaLogin replicaLogin,
-            Optional<ClientEndpoint> endpoint) {
+            Optional<ClientEndpoint> endpoint,
+            ClusterSettings cluster) {
         public Probes {
             obstacles = Set.copyOf(obstacles);
         }
@@ -114,6 +115,15 @@ public record ServerState(
 
     public ReplicaLogin replicaLogin() {
         return probes.map(Probes::replicaLogin).orElse(ReplicaLogin.UNKNOWN);
+    }
+
+    public ClusterSettings clusterSettings() {
+        return probes.map(Probes::cluster).orElse(ClusterSettings.UNKNOWN);
+    }
+
+    /** Whether this replica starts no election, because it has never synced and is set to wait for that. Its INFO then shows an offset of 0 or 1. */
+    boolean waitsForData() {
+        return clusterSettings().waitsForData() && replicationOffset() <= 1 && !masterLinkUp();
     }
 
     Optional<ClientEndpoint> endpoint() {

@@ -42,6 +42,7 @@ public record ConfigurationComparison(List<Option> options) {
             "bind-source-addr",
             "cluster-config-file",
             "cluster-port",
+            "cluster-replica-priority",
             "dbfilename",
             "dir",
             "logfile",

@@ -27,7 +27,32 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
     private static final ClientList NO_CLIENTS = new ClientList(List.of());
     private static final double MIN_SECONDS = 0.001;
 
-    /** Reads HOTKEYS GET; empty if nothing was counted. */
+    /** Whether a reply to HOTKEYS GET is that of Redis: nil, or a measurement. Valkey has a command of the same name, which starts no measurement. */
+    public static boolean canBeMeasured(NodeReply reply) {
+        return reply instanceof NodeReply.Nil
+                || reply.items().stream().anyMatch(map -> map.fields().containsKey("tracking-active"));
+    }
+
+    /** Reads replies of Valkey to HOTKEYS GET. The load of a key is the mean of its rates in them, in all databases together. */
+    public static List<HotKey> ofRates(NodeAddress node, List<NodeReply> replies) {
+        Map<String, Long> sums = new LinkedHashMap<>();
+        replies.stream()
+                .flatMap(reply -> reply.items().stream())
+                .map(NodeReply::fields)
+                .forEach(entry -> {
+                    if (entry.get("key") instanceof NodeReply.Text key
+                            && entry.get("qps") instanceof NodeReply.Int rate) {
+                        sums.merge(key.name().orElse(""), rate.value(), Long::sum);
+                    }
+                });
+        return sums.entrySet().stream()
+                .map(sum -> of(node, sum.getKey(), Math.round((double) sum.getValue() / replies.size())))
+                .sorted(BY_LOAD)
+                .limit(HotKeys.MAX)
+                .toList();
+    }
+
+    /** Reads HOTKEYS GET of Redis; empty if nothing was counted. */
     public static List<HotKey> parse(NodeAddress node, NodeReply reply) {
         // flatten the reply, which is a list that holds one map
         List<NodeReply> fields =
@@ -107,9 +132,9 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
         return keys.subList(0, Math.min(HotKeys.MAX, keys.size()));
     }
 
-    /** @param frequency as OBJECT FREQ returns it */
-    public static HotKey of(NodeAddress node, String name, long frequency) {
-        return new HotKey(node, name, frequency, 0, 0, NO_CLIENTS);
+    /** A key of which only the load is known, such as the result of OBJECT FREQ. */
+    public static HotKey of(NodeAddress node, String name, long load) {
+        return new HotKey(node, name, load, 0, 0, NO_CLIENTS);
     }
 
     /** Returns a copy without network bytes, for a server that has counted more bytes than it has sent. */

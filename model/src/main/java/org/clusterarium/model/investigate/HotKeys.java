@@ -24,6 +24,8 @@ public record HotKeys(Method way, List<HotKey> keys) {
         /** Redis since 8.6 measures the microseconds that commands spend with each key. */
         HOTKEYS(List.of(
                 KEY, PERCENT, new Column("micros", Unit.MICROS), new Column("networkBytes", Unit.BYTES), SLOT, NODE)),
+        /** Valkey since 9.2 estimates the requests per second of its hottest keys all the time, if {@code hotkeys-top-k} is above 0. */
+        TRACKED(List.of(KEY, new Column("rate", Unit.COUNT), SLOT, NODE)),
         /** With an LFU policy, servers estimate how often each key is used: from 0 to 255. */
         FREQUENCY(List.of(KEY, new Column("frequency", Unit.COUNT), SLOT, NODE)),
         /** All servers can show each command that they get. The load is in requests per second. */
@@ -40,6 +42,11 @@ public record HotKeys(Method way, List<HotKey> keys) {
 
         Method(List<Column> columns) {
             this.columns = columns;
+        }
+
+        /** Whether the method tells the share of a key in the load of its node. */
+        public boolean tellsShares() {
+            return columns.contains(PERCENT);
         }
 
         public List<Column> columns() {
@@ -72,7 +79,7 @@ public record HotKeys(Method way, List<HotKey> keys) {
                         unknownIfZero(key.networkBytes()),
                         slot,
                         node);
-            case FREQUENCY -> List.of(key.name(), key.load(), slot, node);
+            case TRACKED, FREQUENCY -> List.of(key.name(), key.load(), slot, node);
             case MONITOR -> {
                 Optional<ClientList.Flood> client = key.clients().busiest();
                 yield List.of(

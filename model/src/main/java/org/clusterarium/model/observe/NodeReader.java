@@ -215,12 +215,18 @@ public final class NodeReader {
         return new NodeObservation(
                 address,
                 now,
-                withOwnAddress(
-                        info.platform().isOtherProduct() ? new ClusterTopology(Shape.CONTROLLED, view.nodes()) : view,
-                        address),
+                withOwnAddress(withShape(view, info, state), address),
                 info,
                 state,
                 opsPerSecond(address, figures, info, now, before, QUESTIONS.size()));
+    }
+
+    /** CLUSTER NODES looks the same, however the nodes decide on their roles. */
+    private static ClusterTopology withShape(ClusterTopology view, NodeInfo info, ClusterInfo state) {
+        if (info.platform().isOtherProduct()) {
+            return new ClusterTopology(Shape.CONTROLLED, view.nodes());
+        }
+        return state.usesRaft() ? new ClusterTopology(Shape.RAFT, view.nodes()) : view;
     }
 
     /** Fills in the address of a node that has never met another and so does not know its own. It must be an IP address, as CLUSTER MEET accepts no names. */

@@ -39,7 +39,7 @@ final class ReplicationView {
 
     /** A server outside a cluster is well unless it is a replica without its master. */
     static ClusterInfo health(NodeInfo info) {
-        return new ClusterInfo(info.master() || info.masterLinkUp(), 0, Map.of());
+        return new ClusterInfo(info.master() || info.masterLinkUp(), 0, Map.of(), false);
     }
 
     /** A server outside a cluster. */

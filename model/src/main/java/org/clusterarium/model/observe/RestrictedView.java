@@ -64,6 +64,6 @@ final class RestrictedView {
     static ClusterInfo stateOf(ClusterTopology view) {
         long epoch =
                 view.nodes().stream().mapToLong(ClusterNode::configEpoch).max().orElse(0);
-        return new ClusterInfo(view.coveredSlots().size() == HashSlot.COUNT, epoch, Map.of());
+        return new ClusterInfo(view.coveredSlots().size() == HashSlot.COUNT, epoch, Map.of(), false);
     }
 }

@@ -3,6 +3,7 @@ package org.clusterarium.model.operation;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.clusterarium.model.check.ClusterSettings;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Leftover;
@@ -22,7 +23,7 @@ import org.clusterarium.model.topology.NodeId;
  * The shard then loses all keys: findings/moved-replica-takes-over-with-the-keys-of-its-old-shard.sh.
  */
 public final class FailoverBlock {
-    public static final String SETTING = "cluster-replica-no-failover";
+    public static final String SETTING = ClusterSettings.NO_FAILOVER;
 
     private FailoverBlock() {}
 

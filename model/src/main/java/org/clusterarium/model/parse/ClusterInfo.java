@@ -11,8 +11,9 @@ import org.clusterarium.model.topology.BusMessageType;
  *
  * @param ok its {@code cluster_state}
  * @param messagesSent since the start of the node, by type; types never sent are absent, and all are in servers before 4.0
+ * @param usesRaft whether the node speaks Raft instead of gossip
  */
-public record ClusterInfo(boolean ok, long currentEpoch, Map<BusMessageType, Long> messagesSent) {
+public record ClusterInfo(boolean ok, long currentEpoch, Map<BusMessageType, Long> messagesSent, boolean usesRaft) {
     private static final String WHAT = "CLUSTER INFO";
 
     /** @throws MalformedReplyException if a line is malformed or {@code cluster_state} is missing or unknown */
@@ -30,6 +31,9 @@ public record ClusterInfo(boolean ok, long currentEpoch, Map<BusMessageType, Lon
                     .ifPresent(count -> sent.put(type, count));
         }
         return new ClusterInfo(
-                state.equals("ok"), info.number("cluster_current_epoch").orElse(0), Collections.unmodifiableMap(sent));
+                state.equals("ok"),
+                info.number("cluster_current_epoch").orElse(0),
+                Collections.unmodifiableMap(sent),
+                info.text("cluster_raft_role").isPresent());
     }
 }

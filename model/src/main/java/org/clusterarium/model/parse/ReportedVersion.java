@@ -90,6 +90,11 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
                 || other.major < 8;
     }
 
+    /** Whether a cluster node starts only with {@code tls-cluster yes} or {@code cluster-bus-port-protected-mode no}. */
+    public boolean protectsBusByDefault() {
+        return product == Product.REDIS && isAtLeast(8, 12);
+    }
+
     /** Whether a master of this version can keep its writes paused after CLUSTER FAILOVER has made it a replica. Seen on 6.2.6. */
     public boolean staysPausedAfterFailover() {
         return major == 6 && minor == 2;

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.clusterarium.model.check.ReplicaRank;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.AddressId;
@@ -77,7 +78,7 @@ public final class FailoverPlanner {
     }
 
     /**
-     * Returns the best replica to promote: the one with the highest replication offset. Replicas without a link to a running master are excluded. Replicas flagged
+     * Returns the best replica to promote: the first by {@link ReplicaRank}. Replicas without a link to a running master are excluded. Replicas flagged
      * nofailover, or with the priority 0, can be promoted manually, but others are preferred. One with the keys of another shard comes last.
      */
     static Optional<ClusterNode> best(ClusterPicture picture, ClusterNode master, Predicate<ClusterNode> filter) {
@@ -97,8 +98,9 @@ public final class FailoverPlanner {
                 .filter(filter)
                 .max(Comparator.comparing((ClusterNode replica) -> !picture.hasOtherShard(replica.id()))
                         .thenComparing(replica -> isWelcome(picture, replica))
-                        .thenComparing(replica -> picture.factsOf(replica.id()).replicationOffset())
-                        .thenComparing(ClusterNode::id, Comparator.reverseOrder()));
+                        .thenComparing(
+                                ClusterNode::id,
+                                ReplicaRank.bestFirst(master, picture.facts()).reversed()));
     }
 
     /** A cluster ignores {@code replica-priority}. Without Sentinels nothing reads it, but 0 still says that the operator wants another master. */

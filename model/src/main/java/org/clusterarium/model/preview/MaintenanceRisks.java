@@ -3,9 +3,11 @@ package org.clusterarium.model.preview;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +24,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
@@ -48,6 +51,7 @@ final class MaintenanceRisks {
         MaintenanceRisks assessor = new MaintenanceRisks(plan, picture);
         assessor.assessSteps();
         assessor.assessDowngrade();
+        assessor.assessBusProtection();
         pointOfNoReturn(plan, picture).ifPresent(assessor.risks::add);
         return assessor.risks;
     }
@@ -91,6 +95,34 @@ final class MaintenanceRisks {
                         .ifPresent(risks::add);
             }
         }
+    }
+
+    /** Some earlier releases know the option, with the default {@code no}. Their reply does not show that their file has it, so it is not asked for. */
+    private void assessBusProtection() {
+        Map<String, List<NodeId>> byVersion = new LinkedHashMap<>();
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.VerifyRestart(var wanted, var nodes)
+                    && picture.topology().has(Capability.BUS)) {
+                for (NodeId node : nodes) {
+                    ServerState now = picture.factsOf(node);
+                    String next = ReportedVersion.withProduct(wanted, now.version());
+                    if (protectsBus(next)
+                            && !protectsBus(now.version())
+                            && !now.clusterSettings().hasTlsBus()) {
+                        byVersion
+                                .computeIfAbsent(capitalized(next), _ -> new ArrayList<>())
+                                .add(node);
+                    }
+                }
+            }
+        }
+        byVersion.forEach((version, nodes) -> risks.add(new Risk.BusUnprotected(List.copyOf(nodes), version)));
+    }
+
+    private static boolean protectsBus(String version) {
+        return ReportedVersion.named(version)
+                .filter(ReportedVersion::protectsBusByDefault)
+                .isPresent();
     }
 
     private void assessHandOver(PlanStep.HandOver work, ClusterTopology now, Set<Finding> known) {

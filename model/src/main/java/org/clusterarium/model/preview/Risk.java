@@ -210,6 +210,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record Downgrade(String version, String newVersion) implements Risk {}
 
+    /** These cluster nodes are not known to use TLS on the bus. The new version does not start then, unless its configuration allows that. */
+    @WireName("BusUnprotected")
+    @Rated(Level.HIGH)
+    record BusUnprotected(List<NodeId> nodes, String newVersion) implements Risk {}
+
     /**
      * The Sentinels forget a server that is down: should it come back, it takes writes as a second master.
      *

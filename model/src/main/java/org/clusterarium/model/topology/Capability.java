@@ -10,8 +10,10 @@ public enum Capability {
      * Nodes know each other by id, and remember their roles. Without it, each server must be given its master's address.
      */
     BUS,
-    /** The nodes elect a replacement for a failed master. */
+    /** The nodes gossip, and the masters elect a replacement for a failed one. */
     ELECTION,
+    /** The nodes agree on each change by Raft, in which replicas vote too. This program cannot predict what they decide. */
+    CONSENSUS,
     /** Conflicting views of who is master are resolved by the higher epoch. */
     EPOCHS
 }

@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 
 /** The kind of deployment that the servers form. Only the code that parses their replies names a shape; all other code asks what it {@link #has}. */
 public enum Shape {
+    /** Valkey with {@code cluster-protocol raft}. It comes first, because a node that hides CLUSTER INFO looks like one of an ordinary cluster. */
+    RAFT(Capability.SLOTS, Capability.SHARDS, Capability.BUS, Capability.CONSENSUS),
     CLUSTER(Capability.SLOTS, Capability.SHARDS, Capability.BUS, Capability.ELECTION, Capability.EPOCHS),
     /** A cluster whose slots and roles an outside controller sets, as with Kvrocks. Its epochs decide nothing. */
     CONTROLLED(Capability.SLOTS, Capability.SHARDS, Capability.BUS),

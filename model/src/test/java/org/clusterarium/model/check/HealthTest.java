@@ -55,7 +55,7 @@ class HealthTest {
             HealthState.HEALTHY,
             """
             EndpointsUnchecked EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved SettingsHidden OutsiderCopies ReplicaBesideMaster
-            ReplicasShareHost SlotsUneven ProviderFailsOver OtherProduct SentinelRightsHidden
+            ReplicasShareHost SlotsUneven ProviderFailsOver OtherProduct RaftCluster SentinelRightsHidden
             """);
 
     @Test

@@ -5,6 +5,9 @@ import static org.clusterarium.model.plan.Clusters.id;
 
 import java.util.List;
 import java.util.Map;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.investigate.ConfigurationComparison;
+import org.clusterarium.model.parse.Captured;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.ClusterTopology.Voters;
@@ -48,6 +51,44 @@ class LossForecastTest {
         assertThat(forecast.gone()).isEqualTo(slotsOf(1));
         assertThat(forecast.stops(true)).isTrue();
         assertThat(forecast.stops(false)).isFalse();
+    }
+
+    /** A replica with the priority 7 and {@code if-empty}. */
+    private static ServerState ofValkey(long offset, boolean isLinkUp) {
+        NodeReply reply = Captured.of("settings-valkey-9.2")
+                .in("set", "CONFIG GET " + String.join(" ", ClusterSettings.PARAMETERS));
+        return ServerStates.state(0, 0, 0, offset, isLinkUp, ClusterSettings.of(ConfigurationComparison.parse(reply)));
+    }
+
+    private static List<NodeId> successors(ClusterTopology topology, Map<NodeId, ServerState> facts) {
+        return LossForecast.of(topology, facts, List.of(id(1)))
+                .shards()
+                .getFirst()
+                .candidates();
+    }
+
+    @Test
+    void theLowerPriorityWinsAmongReplicasWithTheSameData() {
+        ClusterTopology failed = Clusters.failed(TWO_EACH, id(1));
+
+        assertThat(successors(failed, Map.of(id(4), ofValkey(20, false), id(7), at(20))))
+                .containsExactly(id(7), id(4));
+        assertThat(successors(failed, Map.of(id(4), ofValkey(21, false), id(7), at(20))))
+                .containsExactly(id(4), id(7));
+        assertThat(successors(TWO_EACH, Map.of(id(1), at(30), id(4), ofValkey(21, true), id(7), at(20))))
+                .as("both keep up with a master that writes")
+                .containsExactly(id(7), id(4));
+        assertThat(successors(TWO_EACH, Map.of(id(1), at(9_000_000), id(4), ofValkey(9_000_000, true), id(7), at(20))))
+                .as("the preferred one lags")
+                .containsExactly(id(4), id(7));
+    }
+
+    @Test
+    void aReplicaThatWaitsForDataTakesOverOnlyAfterItsFirstSync() {
+        ClusterTopology failed = Clusters.failed(ONE_EACH, id(1));
+
+        assertThat(successors(failed, Map.of(id(4), ofValkey(1, false)))).isEmpty();
+        assertThat(successors(failed, Map.of(id(4), ofValkey(14, false)))).containsExactly(id(4));
     }
 
     @Test

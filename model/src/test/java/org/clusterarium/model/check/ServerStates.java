@@ -16,6 +16,12 @@ public final class ServerStates {
 
     /** A server without any trouble of its own. */
     public static ServerState state(long keys, long usedBytes, long maxBytes, long offset, boolean isLinkUp) {
+        return state(keys, usedBytes, maxBytes, offset, isLinkUp, ClusterSettings.UNKNOWN);
+    }
+
+    /** A cluster node with these settings. */
+    public static ServerState state(
+            long keys, long usedBytes, long maxBytes, long offset, boolean isLinkUp, ClusterSettings settings) {
         return ServerState.of(new NodeStatus(
                         ANY,
                         ProcessState.RUNNING,
@@ -39,6 +45,7 @@ public final class ServerStates {
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
                         UserLogins.UNKNOWN,
                         ReplicaLogin.UNKNOWN,
-                        Optional.empty()));
+                        Optional.empty(),
+                        settings));
     }
 }

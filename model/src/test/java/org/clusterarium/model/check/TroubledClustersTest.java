@@ -307,7 +307,8 @@ class TroubledClustersTest {
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
                         UserLogins.UNKNOWN,
                         ReplicaLogin.UNKNOWN,
-                        Optional.empty()));
+                        Optional.empty(),
+                        ClusterSettings.UNKNOWN));
         ClusterObservation half = observation(views(open, Set.of()), Map.of(id(4), hiding), Map.of());
         assertThat(HealthCheck.check(half)).contains(new SlotFinding.KeysHidden(id(4), 500));
         assertThat(fix(half).steps()).startsWith(new PlanStep.MoveSlots(new SlotMove(id(0), id(4), slot)));
@@ -344,7 +345,8 @@ class TroubledClustersTest {
                                 ServerState.ConfigAccess.NOT_FORBIDDEN,
                                 UserLogins.UNKNOWN,
                                 ReplicaLogin.UNKNOWN,
-                                Optional.empty()))));
+                                Optional.empty(),
+                                ClusterSettings.UNKNOWN))));
         ClusterPicture picture = new ClusterPicture(HEALTHY, Map.of(), facts, SlotFigures.UNKNOWN);
         assertThat(stops(
                         picture,

@@ -91,6 +91,29 @@ class HotKeysTest {
     }
 
     @Test
+    void theCommandOfValkeyIsNoMeasurement() {
+        Captured valkey = Captured.of("settings-valkey-9.2");
+
+        assertThat(List.of(
+                        valkey.in("off", "HOTKEYS GET"), valkey.in("on", "HOTKEYS GET"), new NodeReply.Error("NOPERM")))
+                .noneMatch(HotKey::canBeMeasured);
+        assertThat(List.of(
+                        new NodeReply.Nil(),
+                        Captured.of("investigation-redis-8.6").in("hot", "HOTKEYS GET")))
+                .allMatch(HotKey::canBeMeasured);
+    }
+
+    @Test
+    void aSecondWithoutRequestsHalvesTheTrackedRates() {
+        Captured valkey = Captured.of("settings-valkey-9.2");
+
+        List<HotKey> keys =
+                HotKey.ofRates(NODE, List.of(valkey.in("on", "HOTKEYS GET"), valkey.in("off", "HOTKEYS GET")));
+
+        assertThat(keys).containsExactly(HotKey.of(NODE, "bestseller", 94), HotKey.of(NODE, "lamp", 47));
+    }
+
+    @Test
     void serversMeasureTheirKeys() {
         NodeReply reply = Captured.of("investigation-redis-8.6").in("hot", "HOTKEYS GET");
 

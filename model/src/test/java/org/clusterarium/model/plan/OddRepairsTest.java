@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.ClusterSettings;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServerStates;
@@ -217,7 +218,8 @@ class OddRepairsTest {
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
                         UserLogins.UNKNOWN,
                         ReplicaLogin.UNKNOWN,
-                        Optional.empty())));
+                        Optional.empty(),
+                        ClusterSettings.UNKNOWN)));
         ClusterObservation shared =
                 new ClusterObservation(views(replica, Set.of()), Map.of(), new TreeMap<>(facts), Map.of(), Map.of());
         assertThat(FixPlanner.plan(new FixRequest(shared, SlotHoldings.NONE, Set.of()))

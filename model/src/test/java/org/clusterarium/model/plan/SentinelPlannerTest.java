@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.ClusterSettings;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.ReplicaLogin;
@@ -422,7 +423,8 @@ class SentinelPlannerTest {
                 ServerState.ConfigAccess.NOT_FORBIDDEN,
                 new UserLogins(Map.of(), needsPassword, false, WriteRights.UNKNOWN),
                 ReplicaLogin.UNKNOWN,
-                Optional.empty()));
+                Optional.empty(),
+                ClusterSettings.UNKNOWN));
         ClusterPicture picture = new ClusterPicture(
                 seen.topology(), seen.hosts(), Map.of(server(9), master), seen.figures(), seen.watching());
         return PlanPreview.of(

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.Seeds;
+import org.clusterarium.model.check.ClusterSettings;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicaLogin;
@@ -289,6 +290,30 @@ class PlanPreviewTest {
                 .hasSize(risks);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "redis 8.8.0,8.12,no,1",
+        "redis 8.10.5,redis 8.12.2,no,1",
+        "redis 6.2.6,8.14,'',1",
+        "redis 8.8.0,8.12,yes,0",
+        "redis 8.8.0,8.10,no,0",
+        "redis 8.12.0,8.12.2,no,0",
+        "valkey 9.1.2,9.2,no,0"
+    })
+    void aVersionThatNeedsAProtectedBusIsARisk(String now, String wanted, String tls, int risks) {
+        ClusterTopology topology = Clusters.fresh(3, 0, 1);
+        ServerState server = withSettings(now, Map.of("tls-cluster", tls));
+        Map<NodeId, ServerState> facts =
+                topology.nodes().stream().collect(Collectors.toMap(ClusterNode::id, _ -> server));
+        Plan plan = MaintenancePlanner.nodeByNode(ClusterPicture.of(topology), List.of(), false, wanted);
+
+        assertThat(PlanPreview.of(plan, picture(topology, SlotLoad.UNIFORM, facts), MoveRates.DEFAULT)
+                        .risks())
+                .filteredOn(risk ->
+                        risk instanceof Risk.BusUnprotected bus && bus.nodes().size() == 6)
+                .hasSize(risks);
+    }
+
     @Test
     void aClusterIsNotUpgradedToAProductWithAnotherBus() {
         ClusterPicture picture =
@@ -352,7 +377,11 @@ class PlanPreviewTest {
     }
 
     private static ServerState withSettings(Map<String, String> settings) {
-        return running("redis 7.0.15")
+        return withSettings("redis 7.0.15", settings);
+    }
+
+    private static ServerState withSettings(String version, Map<String, String> settings) {
+        return running(version)
                 .with(new ServerState.Probes(
                         0,
                         false,
@@ -363,7 +392,8 @@ class PlanPreviewTest {
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
                         UserLogins.of(settings),
                         ReplicaLogin.of(settings),
-                        Optional.empty()));
+                        Optional.empty(),
+                        ClusterSettings.of(settings)));
     }
 
     private static ServerState holding(long keys, String replication) {

@@ -435,6 +435,17 @@ class LogIncidentsTest {
     }
 
     @Test
+    void theRoutineWarningsOfRedis812AreNoGap() {
+        LogReport report = read(List.of(START + """
+                3 M # WARNING: the cluster bus port is not authenticated: 'tls-cluster' is disabled
+                4 M # Slow command off-CPU (blocked): took 300196us, at least 300125us off-CPU (up to 300193us)
+                5 M # Event loop cycle off-CPU (starvation): took 300196us, 300125us off-CPU, 1 commands"""));
+
+        assertThat(report.incidents()).isEmpty();
+        assertThat(report.gaps()).noneMatch(LogGap.NotUnderstood.class::isInstance);
+    }
+
+    @Test
     void aReplicaOnTheDefaultPortIsNotTakenForItsMaster() {
         LogReport report =
                 read(List.of("0 S * Running mode=standalone, port=6379.\n1 S * Connecting to MASTER 10.0.0.1:6379"));

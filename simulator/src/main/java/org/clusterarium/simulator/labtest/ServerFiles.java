@@ -1,8 +1,10 @@
 package org.clusterarium.simulator.labtest;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,17 +22,39 @@ final class ServerFiles {
     /** The file that gets a real server's output. */
     static final String LOG = "server.log";
 
+    private static final String BUS_PROTECTION = "cluster-bus-port-protected-mode";
+    private static final Duration PROBE_LIMIT = Duration.ofSeconds(15);
+
     private final LabOptions options;
     private final SentinelFiles group;
     private final Optional<Path> program;
     private final Path root;
+    /** The line that lets a cluster node start without TLS; empty if the server does not know it. */
+    private final String plainBus;
 
     /** @param program a real server; empty for Java nodes */
-    ServerFiles(LabOptions options, LabAddresses addresses, Optional<Path> program, Path root) {
+    ServerFiles(LabOptions options, LabAddresses addresses, Optional<Path> program, Path root)
+            throws IOException, InterruptedException {
         this.options = options;
         this.group = new SentinelFiles(options, addresses);
         this.program = program;
         this.root = root;
+        boolean isProtected =
+                options.sentinels() == 0 && program.isPresent() && knowsBusProtection(program.get(), root);
+        plainBus = isProtected ? BUS_PROTECTION + " no\n" : "";
+    }
+
+    /** Gives the option a wrong value, so that every server exits at once. Only one that knows the option names the right values. */
+    private static boolean knowsBusProtection(Path program, Path root) throws IOException, InterruptedException {
+        Path file = Files.writeString(root.resolve("probe.conf"), "port 0\n" + BUS_PROTECTION + " unknown\n");
+        Path log = root.resolve("probe.log");
+        ServerProcess.Real probe = ServerProcess.Real.start(List.of(program.toString(), file.toString()), log);
+        try {
+            probe.process().waitFor(PROBE_LIMIT);
+        } finally {
+            probe.kill();
+        }
+        return Files.readString(log, StandardCharsets.ISO_8859_1).contains("argument must be 'yes' or 'no'");
     }
 
     /**
@@ -66,7 +90,7 @@ final class ServerFiles {
                 masteruser default
                 masterauth %s
                 """.formatted(address.host(), address.port(), Caller.signature(address));
-        return prepare(announced, hidden, role + more, false);
+        return prepare(announced, hidden, role + plainBus + more, false);
     }
 
     /**

@@ -135,6 +135,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
         require(
                 topology.nodes().isEmpty() || topology.has(Capability.SLOTS) && topology.has(Capability.BUS),
                 "these servers are no cluster");
+        require(!topology.has(Capability.CONSENSUS), "these servers use Raft, and simulated ones would gossip");
         require(
                 topology.nodes().isEmpty() || topology.has(Capability.ELECTION),
                 "these servers elect no master, and simulated ones would");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.NodeAddress;
@@ -29,7 +30,12 @@ public record ServerSetup(List<String> command, NodeAddress address, Path folder
 
     /** The command line of a real server that starts a full sync at once. By default a master waits five seconds for more replicas. */
     static List<String> withoutSyncDelay(TestServer version) {
-        return List.of(version.server(), "--repl-diskless-sync-delay", "0");
+        List<String> command = new ArrayList<>(List.of(version.server(), "--repl-diskless-sync-delay", "0"));
+        if (version == TestServer.REDIS_8_12) {
+            // it would not start as a cluster node without TLS
+            command.addAll(List.of("--cluster-bus-port-protected-mode", "no"));
+        }
+        return command;
     }
 
     /** The command line of the Java node; skips the test if its jar is not built. */

@@ -5,11 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.condition.OS;
 
 /**
  * A real Redis or Valkey server that tests run against. Redis 7.0 is the one that is installed on the machine; {@code .ci/servers} unpacks the others into the
- * folder {@code CLUSTERARIUM_SERVERS}, by default {@code ~/.cache/clusterarium/servers}.
+ * folder {@code CLUSTERARIUM_SERVERS}, by default {@code ~/.cache/clusterarium/servers}. Servers without a package can be {@linkplain #isBuiltByHand built by hand}.
  */
 public enum TestServer {
     REDIS_6("redis60"),
@@ -21,7 +22,10 @@ public enum TestServer {
     REDIS_8_6("redis86"),
     REDIS_8_8("redis88"),
     VALKEY_8("valkey8"),
-    VALKEY_9("valkey9");
+    VALKEY_9("valkey9"),
+    REDIS_8_10("redis810"),
+    REDIS_8_12("redis812"),
+    VALKEY_9_2("valkey92");
 
     private final String folder;
 
@@ -39,7 +43,20 @@ public enum TestServer {
         return program("redis-cli");
     }
 
+    /** Whether this server has no package, so that CI lacks it too. Its tests run only where somebody has put a build into its folder. It needs no TLS. */
+    public boolean isBuiltByHand() {
+        return this == REDIS_8_10 || this == REDIS_8_12 || this == VALKEY_9_2;
+    }
+
+    /** Whether tests of this server can run here, or else must report that it is missing. */
+    public boolean isExpected() {
+        return !isBuiltByHand() || Files.isDirectory(unpacked().resolve(folder));
+    }
+
     private String program(String name) {
+        Assumptions.assumeTrue(
+                isExpected(),
+                () -> "no build of " + this + " is in " + unpacked().resolve(folder));
         if (folder.isEmpty()) {
             return installed(name);
         }

@@ -125,6 +125,7 @@ class JsonDocumentTest {
                                 LatencyComparison.COLUMNS,
                                 KeySearch.COLUMNS,
                                 HotKeys.Method.HOTKEYS.columns(),
+                                HotKeys.Method.TRACKED.columns(),
                                 HotKeys.Method.FREQUENCY.columns(),
                                 HotKeys.Method.MONITOR.columns())
                         .flatMap(List::stream)

@@ -9,6 +9,7 @@ import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -114,7 +115,7 @@ public final class MomentWriter {
                 say("returned", list(it.masters(), names), it.masters().size());
             case Situation.Abandoned it ->
                 say(
-                        names.topology().has(Capability.ELECTION) ? "abandoned" : "controlled",
+                        withoutElection(names.topology()),
                         list(it.masters(), names),
                         it.masters().size(),
                         slots(it.slots()));
@@ -184,5 +185,13 @@ public final class MomentWriter {
 
     private String slots(SlotSet slots) {
         return findings.slots(slots);
+    }
+
+    /** The key of the text about masters for which this program expects no election. */
+    private static String withoutElection(ClusterTopology topology) {
+        if (topology.has(Capability.CONSENSUS)) {
+            return "raft";
+        }
+        return topology.has(Capability.ELECTION) ? "abandoned" : "controlled";
     }
 }

@@ -2,9 +2,11 @@ package org.clusterarium.views.whatif;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.LossForecast;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
@@ -19,12 +21,18 @@ final class ClusterOutlook implements OutageForecaster {
     private static final int MAX_LISTED_SHARDS = 12;
 
     private final DeploymentSnapshot snapshot;
+    private final Map<NodeId, ServerState> surveyed;
     private final boolean requiresFullCoverage;
     private final Messages texts;
     private final Quantities quantities;
 
-    ClusterOutlook(DeploymentSnapshot snapshot, boolean requiresFullCoverage, Messages texts) {
+    ClusterOutlook(
+            DeploymentSnapshot snapshot,
+            Map<NodeId, ServerState> surveyed,
+            boolean requiresFullCoverage,
+            Messages texts) {
         this.snapshot = snapshot;
+        this.surveyed = surveyed;
         this.requiresFullCoverage = requiresFullCoverage;
         this.texts = texts;
         quantities = new Quantities(texts.locale());
@@ -32,7 +40,7 @@ final class ClusterOutlook implements OutageForecaster {
 
     @Override
     public Damage damage(Set<NodeId> dying, Set<String> hosts) {
-        return damage(LossForecast.of(snapshot, dying));
+        return damage(LossForecast.of(snapshot, surveyed, dying));
     }
 
     private Damage damage(LossForecast forecast) {
@@ -47,7 +55,7 @@ final class ClusterOutlook implements OutageForecaster {
 
     @Override
     public Outlook predict(Set<NodeId> dying, Set<String> hosts) {
-        LossForecast forecast = LossForecast.of(snapshot, dying);
+        LossForecast forecast = LossForecast.of(snapshot, surveyed, dying);
         NodeNames names = NodeNames.of(snapshot);
         Damage damage = damage(forecast);
         List<Line> lines = new ArrayList<>();

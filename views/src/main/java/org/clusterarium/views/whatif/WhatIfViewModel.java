@@ -18,6 +18,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import org.clusterarium.model.check.LossForecast;
 import org.clusterarium.model.check.ProviderCheck;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
@@ -70,6 +71,7 @@ public final class WhatIfViewModel {
     private final ReadOnlyBooleanWrapper hasSlots = new ReadOnlyBooleanWrapper(true);
     private final ReadOnlyBooleanWrapper isExternal = new ReadOnlyBooleanWrapper();
     private boolean isManaged;
+    private Map<NodeId, ServerState> surveyed = Map.of();
     private final ReadOnlyObjectWrapper<OptionalLong> pauseSeconds = new ReadOnlyObjectWrapper<>(OptionalLong.empty());
     private DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private long untilNextForecastMicros;
@@ -121,7 +123,7 @@ public final class WhatIfViewModel {
         return hasSlots.getReadOnlyProperty();
     }
 
-    /** Whether a provider or an outside controller does the failovers, so that no simulation can tell their length. */
+    /** Whether a provider, an outside controller or Raft does the failovers, so that no simulation can tell their length. */
     public ReadOnlyBooleanProperty isExternal() {
         return isExternal.getReadOnlyProperty();
     }
@@ -205,6 +207,7 @@ public final class WhatIfViewModel {
         configurationRequest.cancel();
         hasRequestedConfiguration = false;
         isManaged = false;
+        surveyed = Map.of();
         pauseSeconds.set(OptionalLong.empty());
         chosenHosts.clear();
         chosenNodes.clear();
@@ -221,6 +224,7 @@ public final class WhatIfViewModel {
     }
 
     private void readConfiguration(ClusterSurvey survey) {
+        surveyed = survey.observation().facts();
         isManaged = survey.picture().watching().reports().isEmpty() && ProviderCheck.isManaged(survey.observation());
         survey.observation().configuration().values().stream()
                 .map(values -> values.getOrDefault(TIMEOUT, ""))
@@ -284,7 +288,7 @@ public final class WhatIfViewModel {
             return new ExternalOutlook(snapshot, texts);
         }
         return hasSlots.get()
-                ? new ClusterOutlook(snapshot, fullCoverage, texts)
+                ? new ClusterOutlook(snapshot, surveyed, fullCoverage, texts)
                 : new ReplicationOutlook(snapshot, texts);
     }
 

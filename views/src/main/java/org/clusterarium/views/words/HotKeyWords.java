@@ -31,13 +31,15 @@ public final class HotKeyWords {
 
     /** Summarises a search, starting with the hottest key. */
     public Summary summary(HotKeys found) {
+        // the sample of a server that tracks keys can miss those that are used rarely
+        boolean isIdle = found.keys().isEmpty() && found.way() != HotKeys.Method.TRACKED;
         return found.hottest()
                 .map(key -> new Summary(answer(found.way(), key), detail(found, key)))
-                .orElseGet(() -> new Summary(texts.get(found.keys().isEmpty() ? "hot.none" : "hot.even"), ""));
+                .orElseGet(() -> new Summary(texts.get(isIdle ? "hot.none" : "hot.even"), ""));
     }
 
     private String answer(HotKeys.Method method, HotKey key) {
-        boolean isUnremarkable = method != HotKeys.Method.FREQUENCY && key.percent() < NOTEWORTHY_PERCENT;
+        boolean isUnremarkable = method.tellsShares() && key.percent() < NOTEWORTHY_PERCENT;
         String answer = texts.get(
                 "hot." + method,
                 key.name(),
@@ -55,6 +57,7 @@ public final class HotKeyWords {
                         .filter(key -> !key.name().equals(hottest.name()))
                         .map(key -> texts.get("hot.network", key.name(), quantities.bytes(key.networkBytes())))
                         .orElse("");
+            case TRACKED -> texts.get("hot.tracked");
             case FREQUENCY -> texts.get("hot.frequency");
             case MONITOR ->
                 hottest.clients()

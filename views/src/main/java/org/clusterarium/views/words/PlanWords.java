@@ -221,6 +221,8 @@ public final class PlanWords {
             case Risk.CutOffSuccessor(var replica, var master, var seconds) ->
                 new Object[] {names.apply(replica), names.apply(master), seconds};
             case Risk.EmptySuccessor(var replica, var master) -> of(replica, master);
+            case Risk.BusUnprotected(var nodes, var newVersion) ->
+                of(newVersion, nodes.stream().map(names::apply).collect(Collectors.joining(", ")));
             case Risk.Downgrade(var version, var newVersion) -> of(version, newVersion);
             case Risk.CannotFollow(var node, var version, var master, var ofMaster) ->
                 of(node, version, master, ofMaster);

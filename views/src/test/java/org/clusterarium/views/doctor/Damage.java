@@ -9,6 +9,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.ClusterSettings;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.UserLogins;
@@ -65,7 +66,8 @@ final class Damage {
                         ServerState.ConfigAccess.NOT_FORBIDDEN,
                         UserLogins.UNKNOWN,
                         ReplicaLogin.UNKNOWN,
-                        Optional.empty())));
+                        Optional.empty(),
+                        ClusterSettings.UNKNOWN)));
         return new ClusterSurvey(
                 whole.timeMicros(),
                 new ClusterObservation(seen.views(), seen.hosts(), facts, seen.currentEpochs(), seen.configuration()),

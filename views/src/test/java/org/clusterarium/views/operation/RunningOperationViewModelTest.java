@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterSettings;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.SlotFinding;
@@ -351,7 +352,8 @@ class RunningOperationViewModelTest {
                 ServerState.ConfigAccess.NOT_FORBIDDEN,
                 UserLogins.UNKNOWN,
                 ReplicaLogin.UNKNOWN,
-                Optional.empty()));
+                Optional.empty(),
+                ClusterSettings.UNKNOWN));
         ClusterObservation after = new ClusterObservation(
                 seen.observation().views(), Map.of(), Map.of(HOST02_6381, hiding), Map.of(), Map.of());
         port.showing(new ClusterSurvey(seen.timeMicros(), after, seen.picture(), SlotHoldings.NONE, seen.troubles()));

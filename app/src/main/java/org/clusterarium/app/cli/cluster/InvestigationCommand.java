@@ -235,7 +235,8 @@ public abstract class InvestigationCommand extends ServerCommand {
             name = "hotkeys",
             description = {
                 "Finds the keys that clients use most. This costs the servers some time. The command first says how much.",
-                "Redis 8.6 measures it with HOTKEYS. Servers with an LFU policy know how often each key is used.",
+                "Redis 8.6 measures it with HOTKEYS, and Valkey 9.2 with hotkeys-top-k above 0.",
+                "Servers with an LFU policy know how often each key is used.",
                 "All others show a sample of their commands with MONITOR."
             })
     public static final class Hotkeys extends InvestigationCommand {

@@ -66,7 +66,7 @@ final class AbilityTrial {
             nodes.forEach(RedisProcess::kill);
             onPair();
             withSentinels();
-            upgradePair();
+            upgrade();
         }
         return failures;
     }
@@ -187,11 +187,24 @@ final class AbilityTrial {
                 () -> pair.getLast().ask("INFO", "replication").contains("role:master"));
     }
 
-    /** Upgrades the replica and then the master to the newest version of their product. */
-    private void upgradePair() {
-        TestServer newest = version.name().startsWith("VALKEY") ? TestServer.VALKEY_9 : TestServer.REDIS_8_8;
-        String number = newest == TestServer.VALKEY_9 ? "9.1" : "8.8";
-        List<RedisProcess> both = site.pair().reversed();
+    /** Upgrades to the newest version with a package. A version that was built by hand is newer, so it is the target instead. */
+    private void upgrade() {
+        TestServer packaged = version.name().startsWith("VALKEY") ? TestServer.VALKEY_9 : TestServer.REDIS_8_8;
+        if (version.isBuiltByHand()) {
+            try (TrialSite older = new TrialSite.Loopback(packaged)) {
+                upgradePair(older.pair(), version);
+            }
+        } else {
+            upgradePair(site.pair(), packaged);
+        }
+    }
+
+    /** Upgrades the replica and then the master. */
+    private void upgradePair(List<RedisProcess> pair, TestServer newest) {
+        String number = newest == TestServer.VALKEY_9
+                ? "9.1"
+                : newest.name().split("_", 2)[1].replace('_', '.');
+        List<RedisProcess> both = pair.reversed();
         RedisProcess master = both.getLast();
         master.send("SET", "cart", "lamp");
         master.send("WAIT", "1", "10000");

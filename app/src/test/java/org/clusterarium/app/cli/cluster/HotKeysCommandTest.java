@@ -9,6 +9,7 @@ import java.util.List;
 import org.clusterarium.app.support.BusyClient;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,6 +56,25 @@ class HotKeysCommandTest {
             assertThat(commands.err()).contains("For 2 s, each server will measure");
             assertThat(commands.out()).startsWith(HOT + " is the hottest key. It takes ");
             assertThat(cluster.send(0, "HOTKEYS", "GET")).as("nothing is left").isEqualTo(new NodeReply.Nil());
+        }
+    }
+
+    @Test
+    void valkeyIsAskedForItsRatesOnlyIfItTracksKeys() throws IOException {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.VALKEY_9_2, 2, 0)) {
+            find(cluster);
+            assertThat(commands.out()).startsWith(HOT + " is the hottest key, with ");
+
+            cluster.everywhere("CONFIG", "SET", "hotkeys-top-k", "8", "hotkeys-sampling-percentage", "100");
+            try (BusyClient ignored = new BusyClient(cluster.server(0).address(), "shop", "INCR " + HOT)) {
+                Await.until(
+                        "the first second is counted",
+                        () -> !cluster.send(0, "HOTKEYS", "GET").items().isEmpty());
+                find(cluster);
+            }
+            assertThat(commands.out())
+                    .contains(HOT + " on " + cluster.server(0).address().hostAndPort()
+                            + " is the hottest key, with about ");
         }
     }
 

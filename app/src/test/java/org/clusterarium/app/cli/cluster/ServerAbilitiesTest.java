@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -27,6 +28,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The table of {@code docs/servers.md} comes from real runs. A run writes the rows that it has found to {@code target/servers.md}. */
 class ServerAbilitiesTest {
+    private static final Path TABLE = Path.of("..", "docs", "servers.md");
+
     @TempDir
     private Path folder;
 
@@ -46,7 +49,7 @@ class ServerAbilitiesTest {
     @Tag("nightly")
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"REDIS_6", "REDIS_6_2", "REDIS_7_4"})
+            names = {"REDIS_6", "REDIS_6_2", "REDIS_7_4", "REDIS_8_10", "REDIS_8_12", "VALKEY_9_2"})
     void andSoTheyDoOnEachVersionThatAnnouncesNames(TestServer version) {
         requireAllInProduction(version);
     }
@@ -112,6 +115,17 @@ class ServerAbilitiesTest {
         }
     }
 
+    @ParameterizedTest
+    @Tag("nightly")
+    @EnumSource(names = {"REDIS_8_10", "REDIS_8_12", "VALKEY_9_2"})
+    void theTableSaysWhatWasFoundOnAServerThatWasBuiltByHand(TestServer server) throws IOException {
+        String name = name(server) + ", built by hand";
+
+        Map<String, String> failures = new AbilityTrial(server, folder).failures();
+
+        assertThat(Files.readAllLines(TABLE)).as(failures.toString()).contains(row(name, failures));
+    }
+
     @Test
     @Tag("nightly")
     void theTableSaysWhatWasFound() throws IOException {
@@ -119,18 +133,22 @@ class ServerAbilitiesTest {
                 "| server | " + String.join(" | ", AbilityTrial.ABILITIES) + " |",
                 "|---".repeat(AbilityTrial.ABILITIES.size() + 1) + "|"));
         Map<String, String> all = new LinkedHashMap<>();
-        for (TestServer server : TestServer.values()) {
+        for (TestServer server : Stream.of(TestServer.values())
+                .filter(one -> !one.isBuiltByHand())
+                .toList()) {
             Map<String, String> failures =
                     new AbilityTrial(server, Files.createDirectory(folder.resolve(server.name()))).failures();
             failures.forEach((ability, output) -> all.put(server + " " + ability, output));
-            rows.add(AbilityTrial.ABILITIES.stream()
-                    .map(ability -> failures.containsKey(ability) ? "no" : "yes")
-                    .collect(Collectors.joining(" | ", "| " + name(server) + " | ", " |")));
+            rows.add(row(name(server), failures));
         }
         Files.write(Path.of("target", "servers.md"), rows);
-        assertThat(Files.readAllLines(Path.of("..", "docs", "servers.md")))
-                .as(all.toString())
-                .containsSequence(rows);
+        assertThat(Files.readAllLines(TABLE)).as(all.toString()).containsSequence(rows);
+    }
+
+    private static String row(String name, Map<String, String> failures) {
+        return AbilityTrial.ABILITIES.stream()
+                .map(ability -> failures.containsKey(ability) ? "no" : "yes")
+                .collect(Collectors.joining(" | ", "| " + name + " | ", " |"));
     }
 
     private static String name(TestServer version) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.clusterarium.model.check.ClusterSettings;
 import org.clusterarium.model.check.ReplicaSettingCheck;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -51,6 +52,8 @@ public final class TwinMaker {
         // drop the buffer sizes: a simulated node has no use for the large buffers of a real one
         Map<String, String> copied = new HashMap<>(settings);
         ReplicaSettingCheck.PARAMETERS.forEach(copied::remove);
+        // these differ between the nodes, or concern real sockets
+        ClusterSettings.PARAMETERS.forEach(copied::remove);
         return new Scenario.ClusterCopy(Twin.of(shown, copied));
     }
 

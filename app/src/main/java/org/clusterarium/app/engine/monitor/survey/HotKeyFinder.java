@@ -36,6 +36,10 @@ final class HotKeyFinder {
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final NodeCommand POLICY = NodeCommand.of("INFO", "memory");
 
+    private static final NodeCommand TRACKED_KEYS = NodeCommand.of("CONFIG", "GET", "hotkeys-top-k");
+    /** By default, Valkey reports the rates of the last second. */
+    private static final Duration RATE_WINDOW = Duration.ofSeconds(1);
+
     private final NodeInvestigator questions;
     private final WorkGateway gateway;
     private final List<NodeAddress> nodes;
@@ -51,8 +55,12 @@ final class HotKeyFinder {
         Collection<List<NodeReply>> answers = questions.replies(nodes, List.of(GET, POLICY)).values().stream()
                 .filter(replies -> replies.getFirst().answered())
                 .toList();
-        if (answers.stream().allMatch(replies -> replies.getFirst().isOk())) {
+        if (answers.stream().allMatch(replies -> HotKey.canBeMeasured(replies.getFirst()))) {
             return HotKeys.Method.HOTKEYS;
+        }
+        // with little traffic, the sample of a server can miss all keys
+        if (answers.stream().anyMatch(replies -> !replies.getFirst().items().isEmpty()) && areKeysTracked()) {
+            return HotKeys.Method.TRACKED;
         }
         boolean isFrequencyKnown = answers.stream()
                 .allMatch(replies -> InfoReply.of(replies.getLast())
@@ -62,9 +70,18 @@ final class HotKeyFinder {
         return isFrequencyKnown ? HotKeys.Method.FREQUENCY : HotKeys.Method.MONITOR;
     }
 
+    /** Asks for the setting, because a server that tracks no keys answers HOTKEYS GET as one without traffic does. */
+    private boolean areKeysTracked() {
+        return questions.replies(nodes, List.of(TRACKED_KEYS)).values().stream()
+                .map(List::getFirst)
+                .filter(NodeReply::answered)
+                .allMatch(reply -> reply.parameter().orElse(0L) > 0);
+    }
+
     HotKeys find(HotKeySearch search) {
         List<HotKey> keys = switch (search.way()) {
             case HOTKEYS -> findByHotKeysCommand(search);
+            case TRACKED -> findByTrackedRates(search);
             case FREQUENCY -> findByLfuFrequency(search);
             case MONITOR -> findByMonitor(search);
         };
@@ -86,10 +103,10 @@ final class HotKeyFinder {
                 search.most().toSeconds() + 1));
         Map<NodeAddress, List<NodeReply>> before = questions.replies(nodes, List.of(WireTraffic.QUESTION));
         Map<NodeAddress, List<NodeReply>> replies = questions.replies(nodes, start);
-        // ignore errors other than missing rights: another user may have started HOTKEYS, and that result is read
-        replies.values().removeIf(reply -> reply.getFirst() instanceof NodeReply.Error no && !no.forbidsCommand());
+        // if another user has started HOTKEYS, that result is read
+        replies.values().removeIf(reply -> reply.getFirst().complaint().contains("already in progress"));
         Set<NodeAddress> begun = questions.useful(start, replies).keySet();
-        waitFor(search);
+        waitFor(search.most(), search);
         List<NodeAddress> counting = new ArrayList<>(nodes);
         replies.keySet().stream().filter(node -> !begun.contains(node)).forEach(counting::remove);
         List<HotKey> keys = new ArrayList<>();
@@ -121,6 +138,21 @@ final class HotKeyFinder {
         return keys;
     }
 
+    private List<HotKey> findByTrackedRates(HotKeySearch search) {
+        Map<NodeAddress, List<NodeReply>> windows = new LinkedHashMap<>();
+        long left = search.most().dividedBy(RATE_WINDOW);
+        do {
+            waitFor(RATE_WINDOW, search);
+            questions
+                    .ask(nodes, List.of(GET))
+                    .forEach((node, replies) -> windows.computeIfAbsent(node, _ -> new ArrayList<>())
+                            .addAll(replies));
+        } while (--left > 0 && !search.isStopped().getAsBoolean());
+        return windows.entrySet().stream()
+                .flatMap(node -> HotKey.ofRates(node.getKey(), node.getValue()).stream())
+                .toList();
+    }
+
     private static long reads(Map<NodeAddress, List<NodeReply>> replies, NodeAddress node) {
         InfoReply stats = InfoReply.of(
                 replies.getOrDefault(node, List.of(new NodeReply.Nil())).getFirst());
@@ -133,9 +165,9 @@ final class HotKeyFinder {
                 replies.getOrDefault(node, List.of(new NodeReply.Nil())).getFirst());
     }
 
-    /** Waits until the search is stopped or its time is over. */
-    private void waitFor(HotKeySearch search) {
-        long until = System.nanoTime() + search.most().toNanos();
+    /** Waits until the search is stopped or the time is over. */
+    private static void waitFor(Duration time, HotKeySearch search) {
+        long until = System.nanoTime() + time.toNanos();
         while (!search.isStopped().getAsBoolean() && System.nanoTime() < until) {
             LockSupport.parkNanos(STEP_NANOS);
         }

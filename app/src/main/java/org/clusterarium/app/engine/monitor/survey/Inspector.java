@@ -26,6 +26,7 @@ import org.clusterarium.app.engine.monitor.survey.SlotMeasurement.TrafficSample;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.ClusterSettings;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.ReplicaLogin;
@@ -330,7 +331,8 @@ public final class Inspector {
                         config,
                         UserLogins.of(configuration),
                         ReplicaLogin.of(configuration),
-                        endpoint));
+                        endpoint,
+                        ClusterSettings.of(configuration)));
     }
 
     /** Whether a node has keys that are in none of its slots. */
@@ -394,8 +396,9 @@ public final class Inspector {
                         ConfigurationCheck.polledParameters().stream(), ReplicaSettingCheck.PARAMETERS.stream())
                 .toList();
         if (Abilities.ofRelease(server.info().version()).has(Ability.SEVERAL_PARAMETERS)) {
-            String[] words =
-                    Stream.concat(Stream.of("GET"), parameters.stream()).toArray(String[]::new);
+            String[] words = Stream.of(List.of("GET"), parameters, ClusterSettings.PARAMETERS)
+                    .flatMap(List::stream)
+                    .toArray(String[]::new);
             List<NodeReply> replies = queries.ask(server.address(), List.of(NodeCommand.of("CONFIG", words)));
             if (replies.stream()
                     .noneMatch(reply -> reply instanceof NodeReply.Error error && !error.forbidsCommand())) {

@@ -1,5 +1,7 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.util.List;
+import org.clusterarium.model.check.ClusterSettings;
 import org.clusterarium.model.operation.FailoverBlock;
 import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.topology.NodeId;
@@ -21,9 +23,15 @@ record FailoverBlocker(StepContext context, NodeId replica) {
     }
 
     private void set(StepIo io, String value) {
-        if (applies()) {
+        if (applies() && !blocksItself(io)) {
             setting().set(io, value);
         }
+    }
+
+    /** Valkey resets the offset of a replica that changes its shard, so this value blocks it until it has synced. It is the operator's, and must stay. */
+    private boolean blocksItself(StepIo io) {
+        return TemporarySetting.shows(
+                io.ask(replica, List.of(setting().question())).getFirst(), ClusterSettings.IF_EMPTY);
     }
 
     private boolean applies() {
