@@ -42,11 +42,16 @@ public final class CommandPolicy {
             Map.entry("PHPATHCOUNT", ANY),
             Map.entry("HSTRLEN", ANY),
             // DRYRUN only tells whether a user might do something (acl.c, aclCommand)
-            Map.entry("ACL", Set.of("CAT", "DRYRUN", "GENPASS", "GETUSER", "LIST", "LOG", "USERS", "WHOAMI")),
-            Map.entry("BLESS", Set.of("SCAN")),
+            Map.entry(
+                    "ACL",
+                    Set.of(
+                            "CAT", "DIGEST", "DRYRUN", "GENPASS", "GETROLE", "GETUSER", "LIST", "LOG", "ROLES", "USERS",
+                            "WHOAMI")),
+            Map.entry("BACKUP", Set.of("LIST", "STATUS")),
+            Map.entry("BLESS", Set.of("GET", "SCAN")),
             Map.entry("COMMAND", Set.of("", "COUNT", "DOCS", "GETKEYS", "GETKEYSANDFLAGS", "INFO", "LIST")),
             Map.entry("COMMANDLOG", Set.of("GET", "LEN")),
-            Map.entry("CONFIG", Set.of("GET")),
+            Map.entry("CONFIG", Set.of("GET", "INFO")),
             Map.entry("CLIENT", Set.of("ID", "INFO", "GETNAME", "GETREDIR", "LIST", "TRACKINGINFO")),
             Map.entry("FUNCTION", Set.of("DUMP", "LIST", "STATS")),
             Map.entry("HOTKEYS", Set.of("GET")),

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 public final class NodeCommand {
     private static final Set<String> CONTAINERS = Set.of(
             "ACL",
+            "BACKUP",
             "BLESS",
             "CLIENT",
             "CLUSTER",

@@ -29,13 +29,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TypedCommandsTest {
     /** Sub-commands of administration that a read-only connection refuses: each of them changes something. */
     private static final Set<String> CHANGING = Set.of(
-            "ACL DELUSER LOAD SAVE SETUSER",
+            "ACL DELROLE DELUSER LOAD SAVE SETROLE SETUSER",
+            "BACKUP ABORT CLEANUP SEAL START",
             "CLIENT KILL NO-EVICT PAUSE UNBLOCK UNPAUSE",
             "CLUSTER ADDSLOTS ADDSLOTSRANGE BUMPEPOCH CANCELSLOTMIGRATIONS DELSLOTS DELSLOTSRANGE FAILOVER FLUSHSLOTS FORGET MEET MIGRATESLOTS",
             "CLUSTER MIGRATION REPLICATE RESET SAVECONFIG SET-CONFIG-EPOCH SETSLOT SYNCSLOTS",
             "COMMANDLOG RESET",
             "CONFIG RESETSTAT REWRITE SET",
             "FUNCTION KILL",
+            "HIMPORT DISCARD DISCARDALL PREPARE",
             "HOTKEYS RESET START STOP",
             "LATENCY RESET",
             "MEMORY PURGE",
