@@ -20,6 +20,7 @@ public final class AclRights {
 
     /** Rights that are useful only together with access to keys and databases. */
     private static final Set<String> ON_DATA = Set.of(
+            "bless|set",
             "cluster|migrateslots",
             "del",
             "dump",
@@ -43,6 +44,7 @@ public final class AclRights {
     /** A command for each right, for ACL DRYRUN. It is not executed, so only the number of arguments must be right. */
     private static final Map<String, String> DRYRUN_COMMANDS = byRight(
             "asking",
+            "bless set ~ NO-EVICT",
             "client kill type normal",
             "client pause 0 write",
             "client unpause",
@@ -108,6 +110,7 @@ public final class AclRights {
      * The keys, nodes and slots do not exist, nothing listens on port 1, port 0 is invalid, and {@code value} is no valid dump, port, parameter or option.
      */
     private static final Map<String, String> HARMLESS_COMMANDS = byRight(
+            "bless set ~ value",
             "cluster addslotsrange 16384 16384",
             "cluster countkeysinslot 0",
             "cluster delslotsrange 16384 16384",

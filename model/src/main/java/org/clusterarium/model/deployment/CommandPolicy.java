@@ -169,6 +169,7 @@ public final class CommandPolicy {
             "PEXPIRETIME",
             "PHPATHSCAN",
             "SISMEMBER",
+            "SPEXPIRETIME",
             "SSCAN",
             "UNWATCH",
             "WATCH",
@@ -178,6 +179,7 @@ public final class CommandPolicy {
 
     /** Commands that edit a single key, and those that take and restore its undo copy. */
     private static final Set<String> EDITS = Set.of(
+            "BLESS SET",
             "DUMP",
             "EXEC",
             "HDEL",
@@ -192,6 +194,7 @@ public final class CommandPolicy {
             "RESTORE",
             "SADD",
             "SET",
+            "SPEXPIREAT",
             "SREM",
             "UNLINK",
             "ZADD",
@@ -235,7 +238,7 @@ public final class CommandPolicy {
     public static boolean permitsOnKey(ConnectionMode mode, NodeCommand command) {
         return permitsWithSelect(mode, command)
                 || VALUES.contains(command.name())
-                || mode != ConnectionMode.OBSERVE && EDITS.contains(command.name());
+                || mode != ConnectionMode.OBSERVE && EDITS.contains(command.words());
     }
 
     /** Whether the command changes nothing on any server. All else is worth an audit. */

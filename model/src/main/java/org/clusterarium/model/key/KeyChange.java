@@ -26,8 +26,9 @@ public sealed interface KeyChange {
      *
      * @param dump as the server has serialised it
      * @param expiresAtMillis Unix time of the server, or {@link #NEVER}
+     * @param isBlessed whether BLESS protected it from eviction, which the dump does not say
      */
-    record Restore(NodeReply.Text dump, long expiresAtMillis) implements KeyChange {}
+    record Restore(NodeReply.Text dump, long expiresAtMillis, boolean isBlessed) implements KeyChange {}
 
     /**
      * Adds, replaces or removes an element. Refused if another client has changed it first. Items of a list can only be replaced, members of a set only added and
@@ -37,7 +38,7 @@ public sealed interface KeyChange {
      * @param name as in {@link KeyContent.Element}
      * @param before what the person saw; empty if there was none
      * @param after empty to remove it
-     * @param expiresAtMillis of a new field of a hash, or {@link #NEVER}; others keep their time
+     * @param expiresAtMillis of a new field of a hash or member of a set, or {@link #NEVER}; others keep their time
      */
     record Put(
             KeyType type,

@@ -23,6 +23,8 @@ public final class KeyEdit {
     private static final int VALUE = 7;
     private static final int VALUE_EXPIRY = 8;
 
+    private static final String NO_EVICT = "NO-EVICT";
+
     private final KeyId key;
     private final KeyChange change;
 
@@ -60,7 +62,13 @@ public final class KeyEdit {
             questions.add(requireSupported(KeyQueries.element(key, put.type(), put.name())));
             if (put.type() == KeyType.HASH) {
                 questions.add(command("HPEXPIRETIME", "FIELDS", 1, KeyName.bytes(put.name())));
+            } else if (put.type() == KeyType.SET) {
+                questions.add(command("SPEXPIRETIME", "MEMBERS", 1, KeyName.bytes(put.name())));
             }
+        }
+        if (change instanceof KeyChange.Delete
+                || change instanceof KeyChange.Put put && put.after().isEmpty()) {
+            questions.add(command("BLESS GET"));
         }
         return questions;
     }
@@ -90,12 +98,7 @@ public final class KeyEdit {
             case KeyChange.Rename rename ->
                 List.of(command("RENAMENX", renamedKey(rename).bytes()));
             case KeyChange.Delete delete -> deletion(state, delete.isFinal());
-            case KeyChange.Restore restore ->
-                List.of(command(
-                        "RESTORE",
-                        requireFuture(restore.expiresAtMillis(), state),
-                        restore.dump().bytes(),
-                        "ABSTTL"));
+            case KeyChange.Restore restore -> restoration(restore, state);
             case KeyChange.Put put -> removesLastElement(put, state) ? deletion(state, false) : commands(put, state);
         };
     }
@@ -110,6 +113,20 @@ public final class KeyEdit {
             throw new KeyRefusedException(KeyProblem.EXPIRED);
         }
         return atMillis;
+    }
+
+    private List<NodeCommand> restoration(KeyChange.Restore restore, List<NodeReply> state) {
+        NodeCommand value = command(
+                "RESTORE",
+                requireFuture(restore.expiresAtMillis(), state),
+                restore.dump().bytes(),
+                "ABSTTL");
+        return restore.isBlessed() ? List.of(value, command("BLESS SET", NO_EVICT)) : List.of(value);
+    }
+
+    /** Reads the reply to BLESS GET, the last question before a deletion. */
+    private static boolean isBlessed(List<NodeReply> state) {
+        return state.getLast().items().stream().anyMatch(mark -> mark.name().equals(Optional.of(NO_EVICT)));
     }
 
     private List<NodeCommand> deletion(List<NodeReply> state, boolean isFinal) {
@@ -159,7 +176,12 @@ public final class KeyEdit {
         return switch (put.type()) {
             case STRING -> List.of(command("SET", value, "KEEPTTL"));
             case LIST -> List.of(command("LSET", name, value));
-            case SET -> List.of(command("SADD", name));
+            case SET ->
+                put.expiresAtMillis() == KeyChange.NEVER
+                        ? List.of(command("SADD", name))
+                        : List.of(
+                                command("SADD", name),
+                                command("SPEXPIREAT", put.expiresAtMillis(), "MEMBERS", 1, name));
             case SORTED_SET -> List.of(command("ZADD", value, name));
             default -> field(put, name, value, state);
         };
@@ -202,8 +224,10 @@ public final class KeyEdit {
         }
         long expiry = Math.max(KeyChange.NEVER, KeyQueries.integerOf(state.get(EXPIRY)));
         // replies to DUMP and UNLINK: the key was deleted, and the undo restores the dump
-        if (results.getFirst() instanceof NodeReply.Text dump && results.size() == 2) {
-            return new KeyChange.Done(key, Optional.of(new KeyChange.Restore(dump, expiry)));
+        if (!(change instanceof KeyChange.Restore)
+                && results.getFirst() instanceof NodeReply.Text dump
+                && results.size() == 2) {
+            return new KeyChange.Done(key, Optional.of(new KeyChange.Restore(dump, expiry, isBlessed(state))));
         }
         return switch (change) {
             case KeyChange.Expire expire -> new KeyChange.Done(key, Optional.of(expiring(expiry)));

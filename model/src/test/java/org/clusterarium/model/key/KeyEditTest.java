@@ -79,7 +79,48 @@ class KeyEditTest {
         assertThat(edit(put("old", null))
                         .done(one, List.of(NodeReply.Text.of("dump"), new NodeReply.Int(1)))
                         .undo())
-                .contains(new KeyChange.Restore(NodeReply.Text.of("dump"), KeyChange.NEVER));
+                .contains(new KeyChange.Restore(NodeReply.Text.of("dump"), KeyChange.NEVER, false));
+    }
+
+    @Test
+    void anUndoBringsTheBlessMarkBack() {
+        List<NodeReply> blessed = state("hash", 80, new NodeReply.Array(List.of(NodeReply.Text.of("NO-EVICT"))));
+        KeyEdit deletion = edit(new KeyChange.Delete(false));
+        assertThat(deletion.questions())
+                .hasSameSizeAs(blessed)
+                .last()
+                .extracting(NodeCommand::words)
+                .isEqualTo("BLESS GET");
+
+        KeyEdit undo = edit(deletion.done(blessed, List.of(NodeReply.Text.of("dump"), new NodeReply.Int(1)))
+                .undo()
+                .orElseThrow());
+
+        assertThat(undo.commands(state("none", 0)))
+                .extracting(NodeCommand::words)
+                .containsExactly("RESTORE", "BLESS SET");
+        assertThat(undo.done(state("none", 0), List.of(OK, new NodeReply.Int(1)))
+                        .undo())
+                .contains(new KeyChange.Delete(false));
+    }
+
+    @Test
+    void anUndoBringsAMemberBackWithItsExpiry() {
+        NodeReply one = new NodeReply.Int(1);
+        KeyChange removal = new KeyChange.Put(
+                KeyType.SET, "ann", Optional.of(NodeReply.Text.of("ann")), Optional.empty(), KeyChange.NEVER);
+        List<NodeReply> before = state(
+                "set",
+                80,
+                new NodeReply.Int(2),
+                one,
+                new NodeReply.Array(List.of(new NodeReply.Int(4_000_000_000_000L))));
+
+        KeyEdit undo = edit(edit(removal).done(before, List.of(one)).undo().orElseThrow());
+
+        List<NodeCommand> commands = undo.commands(state("set", 80, one, new NodeReply.Int(0)));
+        assertThat(names(commands)).containsExactly("SADD", "SPEXPIREAT");
+        assertThat(commands.getLast().text(2)).isEqualTo("4000000000000");
     }
 
     @Test
@@ -100,7 +141,8 @@ class KeyEditTest {
                 KeyProblem.CHANGED_MEANWHILE, () -> edit(put("old", "new")).commands(state));
         assertRefused(
                 KeyProblem.NAME_IS_TAKEN,
-                () -> edit(new KeyChange.Restore(NodeReply.Text.of("dump"), 0)).commands(state));
+                () -> edit(new KeyChange.Restore(NodeReply.Text.of("dump"), 0, false))
+                        .commands(state));
         assertRefused(
                 KeyProblem.NO_SUCH_KEY, () -> edit(new KeyChange.Expire(5)).commands(state("none", 0)));
     }

@@ -87,7 +87,8 @@ final class SampleKeys implements KeyService {
                         key, Optional.of(new KeyChange.Put(put.type(), put.name(), put.after(), put.before(), 0))));
             }
             case KeyChange.Delete delete -> {
-                KeyChange back = new KeyChange.Restore(NodeReply.Text.of(values.remove(key.name())), KeyChange.NEVER);
+                KeyChange back =
+                        new KeyChange.Restore(NodeReply.Text.of(values.remove(key.name())), KeyChange.NEVER, false);
                 yield CompletableFuture.completedStage(new KeyChange.Done(key, Optional.of(back)));
             }
             case KeyChange.Restore restore -> {

@@ -161,7 +161,9 @@ public final class EditKeyCommand extends KeyCommand {
                 Files.writeString(
                         file,
                         Json.write(new Copy(
-                                restore.expiresAtMillis(), restore.dump().bytes())));
+                                restore.expiresAtMillis(),
+                                restore.dump().bytes(),
+                                Optional.of(true).filter(any -> restore.isBlessed()))));
             } else if (undoChange instanceof KeyChange.Put put && put.after().isPresent()) {
                 Files.write(file, put.after().get().bytes());
             } else {
@@ -207,7 +209,7 @@ public final class EditKeyCommand extends KeyCommand {
     record Document(boolean ok, String key, String text, Optional<String> undo) {}
 
     /** The file of {@code --copy} for a whole key. */
-    record Copy(long expiresAtMillis, byte @Nullable [] dump) {}
+    record Copy(long expiresAtMillis, byte @Nullable [] dump, Optional<Boolean> blessed) {}
 
     private KeyChange change(KeyService service, KeyDetails details) throws IOException {
         if (changes.name != null) {
@@ -232,7 +234,10 @@ public final class EditKeyCommand extends KeyCommand {
             throw new IOException(file
                     + " is not a copy of a whole key. If it is a copy from --set or --element, use --set with it.");
         }
-        return new KeyChange.Restore(new NodeReply.Text(dump), saved.get().expiresAtMillis());
+        return new KeyChange.Restore(
+                new NodeReply.Text(dump),
+                saved.get().expiresAtMillis(),
+                saved.get().blessed().orElse(false));
     }
 
     private KeyChange put(KeyService service, KeyDetails details, Optional<byte[]> value) {
