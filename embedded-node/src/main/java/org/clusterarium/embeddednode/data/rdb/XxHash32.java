@@ -14,7 +14,7 @@ final class XxHash32 {
     private static final int STRIPE = 16;
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private final int[] lanes = {PRIME_1 + PRIME_2, PRIME_2, 0, -PRIME_1};
+    private final int[] lanes = {(int) ((long) PRIME_1 + PRIME_2), PRIME_2, 0, -PRIME_1};
     /** The bytes after the last whole stripe. */
     private final byte[] rest = new byte[STRIPE];
 
