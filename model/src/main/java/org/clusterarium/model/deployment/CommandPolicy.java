@@ -144,6 +144,7 @@ public final class CommandPolicy {
      */
     private static final Map<String, Set<String>> STEPS = Map.ofEntries(
             Map.entry("MSETNX", ANY),
+            Map.entry("BLESS", Set.of("SET")),
             Map.entry("CLUSTER", Set.of("RESET")),
             Map.entry("FUNCTION", Set.of("LOAD")),
             Map.entry("CLIENT", Set.of("KILL", "PAUSE", "UNPAUSE")),

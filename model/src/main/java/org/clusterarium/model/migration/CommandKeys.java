@@ -28,10 +28,18 @@ public final class CommandKeys {
     /** Commands that are not replayed, because the key would live longer by the delay of the migration. Servers before 7.0 replicate them unchanged. */
     private static final Set<String> RELATIVE_EXPIRY = Set.of("EXPIRE", "PEXPIRE", "SETEX", "PSETEX");
 
+    /** Commands whose effect depends on which members of a set have expired. */
+    private static final Set<String> READING_MEMBERS =
+            Set.of("SUNIONSTORE", "SINTERSTORE", "SDIFFSTORE", "ZUNIONSTORE", "ZINTERSTORE", "ZDIFFSTORE", "SMOVE");
+
+    /** Commands that Redis 8.12 sends to replicas, but neither lists nor accepts from a client. */
+    private static final Map<String, Range> INTERNAL =
+            Map.of("BITCONVERT", new Range(1, 1, 1), "BITROAROP", new Range(2, -1, 1));
+
     private static final Pattern DECIMAL = Pattern.compile("-?[0-9]+(\\.[0-9]+)?");
 
     private final boolean hasKeepTtl;
-    private final Map<String, Range> ranges = new HashMap<>();
+    private final Map<String, Range> ranges = new HashMap<>(INTERNAL);
     private final KeyPositions keyPositions;
     private final Set<String> targetCommands = new HashSet<>();
 
@@ -71,6 +79,8 @@ public final class CommandKeys {
         String name = command.name();
         if (!targetCommands.contains(name) || NEVER_REPLAYED.contains(name) || RELATIVE_EXPIRY.contains(name)) {
             return false;
+        } else if (expiring == Replay.Expiring.FIELDS && ranges.containsKey("SPEXPIREAT") && readsMembers(command)) {
+            return false;
         } else if (name.equals("XADD")) {
             return !new StreamOptions(command).isIdempotent();
         } else if (!name.equals("SET")) {
@@ -84,6 +94,14 @@ public final class CommandKeys {
         return IntStream.range(3, command.size())
                 .mapToObj(command::text)
                 .noneMatch(option -> option.equalsIgnoreCase("EX") || option.equalsIgnoreCase("PX"));
+    }
+
+    private static boolean readsMembers(NodeCommand command) {
+        // any other option of SADDEX is a condition, or keeps an expiry
+        return command.name().equals("SADDEX")
+                ? !command.text(command.text(2).equalsIgnoreCase("PXAT") ? 4 : 2)
+                        .equalsIgnoreCase("MEMBERS")
+                : READING_MEMBERS.contains(command.name());
     }
 
     /** Stops replaying a command that the target has refused, for example because of an option that is too new. */

@@ -186,32 +186,24 @@ public record MigrationPreview(
     }
 
     private static void checkFormats(Inventory from, Inventory to, List<Notice> notices) {
-        if (to.formats().mayRefuseValuesOf(from.formats())) {
-            notices.add(Notice.of(Kind.FORMAT_TOO_NEW, from.name(), to.name()));
-        } else if (from.formats().hasArrays() && !to.formats().hasArrays()) {
-            notices.add(Notice.of(Kind.ARRAYS_MISSING, to.name()));
-        }
-        if (!from.writeStop().usesRights()) {
-            return;
-        }
-        if (from.formats().mayRefuseValuesOf(to.formats())) {
-            notices.add(Notice.of(Kind.WAY_BACK_FORMAT, to.name(), from.name()));
-        } else if (to.formats().hasArrays() && !from.formats().hasArrays()) {
-            notices.add(Notice.of(Kind.WAY_BACK_ARRAYS, from.name()));
+        checkFormats(from, to, Kind.NEWER_SOURCE, Kind.FEATURES_MISSING, notices);
+        if (from.writeStop().usesRights()) {
+            checkFormats(to, from, Kind.WAY_BACK_FORMAT, Kind.WAY_BACK_FEATURES, notices);
         }
     }
 
-    /** Whether an array in the source would stop the migration. */
-    public boolean stopsAtArrays() {
-        return notices.stream().anyMatch(notice -> notice.kind() == Kind.ARRAYS_MISSING);
-    }
-
-    /** The preview after this array was found in the source. */
-    public MigrationPreview withArray(String key) {
-        List<Notice> all = new ArrayList<>(notices);
-        all.removeIf(notice -> notice.kind() == Kind.ARRAYS_MISSING);
-        all.addFirst(Notice.of(Kind.ARRAYS, to.name(), key));
-        return new MigrationPreview(from, to, isResumed, all, serverRisks);
+    private static void checkFormats(
+            Inventory writer, Inventory reader, Kind newer, Kind missing, List<Notice> notices) {
+        if (reader.formats().mayRefuseValuesOf(writer.formats())) {
+            notices.add(Notice.of(newer, writer.name(), reader.name()));
+        }
+        List<DataFeature> lacked = reader.formats().lackedOf(writer.formats());
+        if (!lacked.isEmpty()) {
+            notices.add(Notice.of(
+                    missing,
+                    reader.name(),
+                    lacked.stream().map(DataFeature::term).collect(Collectors.joining(", "))));
+        }
     }
 
     /** The preview with one more notice. */
@@ -235,10 +227,7 @@ public record MigrationPreview(
     }
 
     private static void checkReplication(Inventory from, List<Notice> notices) {
-        if (from.formats().isNewer()) {
-            notices.add(Notice.of(Kind.NEWER_SOURCE, from.name()));
-            return;
-        } else if (from.refusedReplication().isPresent()) {
+        if (from.refusedReplication().isPresent()) {
             notices.add(Notice.of(
                     Kind.NO_REPLICATION, from.name(), from.refusedReplication().get()));
             return;

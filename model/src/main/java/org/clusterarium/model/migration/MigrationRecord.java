@@ -39,6 +39,7 @@ public record MigrationRecord(
     /**
      * @param deployment name of the side
      * @param server as {@code host:port}
+     * @param user or a role, after {@link MigrationUsers#ROLE}
      * @param commands as ACL GETUSER returns them, such as {@code +@all -debug}
      */
     public record Rights(String deployment, String server, String user, String commands) {}

@@ -40,6 +40,7 @@ public final class Replay {
     public enum Expiring {
         NOTHING,
         KEYS,
+        /** Fields of hashes, and members of sets. */
         FIELDS;
 
         public Expiring or(Expiring other) {
@@ -49,7 +50,7 @@ public final class Replay {
         /** What can expire after this command. */
         public static Expiring after(NodeCommand command) {
             return switch (command.name()) {
-                case "HPEXPIREAT", "HSETEX" -> FIELDS;
+                case "HPEXPIREAT", "HSETEX", "SPEXPIREAT", "SADDEX" -> FIELDS;
                 case "PEXPIREAT",
                         "EXPIREAT",
                         "MSETEX",

@@ -49,8 +49,16 @@ public record Transaction(int slot, List<Write> writes) {
      */
     public record Write(int database, NodeCommand command, List<Key> keys) {
         /** Commands that reply 0 if the key or field is missing. It may have expired in the target just before the source extended its TTL. */
-        private static final Set<String> NEEDING_THE_KEY =
-                Set.of("EXISTS", "HEXISTS", "PEXPIREAT", "EXPIREAT", "PERSIST", "HPEXPIREAT", "HPERSIST");
+        private static final Set<String> NEEDING_THE_KEY = Set.of(
+                "EXISTS",
+                "HEXISTS",
+                "PEXPIREAT",
+                "EXPIREAT",
+                "PERSIST",
+                "HPEXPIREAT",
+                "HPERSIST",
+                "SPEXPIREAT",
+                "SPERSIST");
 
         private static final NodeReply ZERO = new NodeReply.Int(0);
         private static final NodeReply NO_SUCH_FIELD = new NodeReply.Int(-2);

@@ -1,6 +1,7 @@
 package org.clusterarium.model.migration;
 
 import java.util.List;
+import java.util.Set;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 
 /**
@@ -8,11 +9,21 @@ import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
  *
  * @param masters their versions of the RDB format
  * @param isNewer whether one of them can write forms of values that this program does not know
- * @param hasArrays whether all of them can store the arrays of Redis 8.8
+ * @param features that all of them have
  */
-public record ValueFormats(List<RdbVersions> masters, boolean isNewer, boolean hasArrays) {
+public record ValueFormats(List<RdbVersions> masters, boolean isNewer, Set<DataFeature> features) {
     public ValueFormats {
         masters = List.copyOf(masters);
+        features = Set.copyOf(features);
+    }
+
+    public boolean has(DataFeature feature) {
+        return features.contains(feature);
+    }
+
+    /** The features of the other side that these masters lack. */
+    public List<DataFeature> lackedOf(ValueFormats other) {
+        return other.features.stream().filter(feature -> !has(feature)).sorted().toList();
     }
 
     /** Whether all masters accept values in this version of the RDB format. */

@@ -10,13 +10,17 @@ import org.clusterarium.model.parse.ReportedVersion.Product;
  * as affected. Limits that servers report themselves do not belong here.
  */
 public enum KnownDefect {
-    /** DUMP, RESTORE and MIGRATE drop the mark of BLESS. Workaround: a move of such keys is not verified. Source: seen on Redis 8.12.2. */
-    BLESS_DROPPED(Product.REDIS, "8.12"),
+    /** A consumer that XAUTOCLAIM creates without claiming anything is not replicated. Workaround: a switch compares streams again. Source: seen on Redis 8.8.0. */
+    CONSUMER_UNREPLICATED_BY_REDIS(Product.REDIS, "6.2", "8.12.0"),
+    /** As {@link #CONSUMER_UNREPLICATED_BY_REDIS}. Source: seen on Valkey 9.1.2. */
+    CONSUMER_UNREPLICATED_BY_VALKEY(Product.VALKEY, "7.2"),
     /**
      * CLUSTER MIGRATESLOTS puts writes that are acknowledged meanwhile in database 0 into the last database of the snapshot.
      * Source: seen on Valkey 9.1.2: findings/atomic-slot-migration-mixes-databases.sh.
      */
     DATABASES_MIXED(Product.VALKEY, "9.0", "9.0.7 9.1.3 9.2.0"),
+    /** XDELEX DELREF of a message that is already deleted is not replicated. Workaround: a switch compares streams again. Source: seen on Redis 8.8.0. */
+    DELREF_UNREPLICATED(Product.REDIS, "8.2", "8.12.0"),
     /** The target of CLUSTER MIGRATION crashes if it has a disk error. Source: Redis #16303. */
     DISK_ERROR_CRASHES(Product.REDIS, "8.4"),
     /** A CLUSTER MIGRATION that has failed completes after a failover of its source. Source: findings/import-that-has-failed-completes-after-a-failover.sh. */
@@ -28,6 +32,10 @@ public enum KnownDefect {
      * Source: seen on Redis 8.6.3: findings/slot-migration-brings-old-functions-back.sh.
      */
     FUNCTIONS_REPLACED(Product.REDIS, "8.4"),
+    /** A string that grows by a BITFIELD that fails is not replicated. Workaround: a switch compares strings again. Source: seen on Redis 8.8.0. */
+    GROWTH_UNREPLICATED_BY_REDIS(Product.REDIS, "3.2"),
+    /** As {@link #GROWTH_UNREPLICATED_BY_REDIS}. Source: seen on Valkey 9.1.2. */
+    GROWTH_UNREPLICATED_BY_VALKEY(Product.VALKEY, "7.2", "9.0.9 9.1.5 9.2.2"),
     /** CLUSTER MIGRATION can hand a slot over after the pause of writes has ended. Source: Redis #15629. */
     HANDOVER_AFTER_PAUSE(Product.REDIS, "8.4", "8.12.0"),
     /**

@@ -50,9 +50,12 @@ public enum AtomicObstacle implements ReasonCode {
     CHECK_MSETEX_COUNTED("{0} has run MSETEX, and its version can lose such writes while slots move"),
     CHECK_MSETEX_UNKNOWN(
             "{0} has not told whether it ran MSETEX, and its version can lose such writes while slots move"),
+    BLESS_REFUSED(
+            "Keys on {0} have BLESS marks, which MIGRATE drops. To carry them over, the source must answer BLESS SCAN and BLESS GET, and the target BLESS SET"),
     CHECK_BLESS_DROPPED(
-            "keys from {0} had a BLESS mark, which MIGRATE drops. Set the marks again, or these keys can be evicted"),
-    CHECK_BLESS_UNKNOWN("BLESS SCAN on {0} did not show whether moved keys had a BLESS mark, which MIGRATE drops");
+            "keys from {0} had a BLESS mark that could not be set at their target. Set the marks again, or these keys can be evicted"),
+    CHECK_BLESS_UNKNOWN(
+            "keys from {0} may have lost a BLESS mark: marks have changed while keys moved, or the move was interrupted");
 
     private final String sentence;
 

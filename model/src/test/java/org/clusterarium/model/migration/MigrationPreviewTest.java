@@ -22,7 +22,7 @@ class MigrationPreviewTest {
                 new Layout(true, List.of(master), List.of()),
                 List.of(),
                 new Abilities(Set.of(Ability.values())),
-                new ValueFormats(List.of(), false, false),
+                new ValueFormats(List.of(), false, Set.of()),
                 List.of(),
                 new TreeMap<>(),
                 1,

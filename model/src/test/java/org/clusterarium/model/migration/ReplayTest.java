@@ -103,6 +103,32 @@ class ReplayTest {
         return lines;
     }
 
+    /** Redis 8.12 sends these to its replicas, and COMMAND does not list them. */
+    @ParameterizedTest
+    @CsvSource({"BITCONVERT {x}a", "BITROAROP NOT {x}a {x}b"})
+    void theKeysOfAnInternalCommandAreCopied(String line) {
+        accept(OLD, 10, line);
+        assertThat(commit()).isEmpty();
+        assertThat(replay.nextStale(1)).containsExactly(A);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SADDEX s MEMBERS 1 a, true",
+        "SADDEX s pxat 9 MEMBERS 1 a, true",
+        "SADDEX s KEEPTTL MEMBERS 1 a, false",
+        "SADDEX s PXAT 9 MNX MEMBERS 1 a, false",
+        "SUNIONSTORE s t, false"
+    })
+    void aCommandThatDependsOnExpiringMembersIsNotReplayed(String line, boolean isReplayed) {
+        NodeReply table = list(entry("spexpireat", 1, 1), entry("saddex", 1, 1), entry("sunionstore", -1, 1));
+        NodeCommand command = NodeCommand.of((Object[]) line.split(" "));
+        assertThat(new CommandKeys(table, table).canReplay(command, Replay.Expiring.FIELDS))
+                .isEqualTo(isReplayed);
+        assertThat(new CommandKeys(table, table).canReplay(command, Replay.Expiring.KEYS))
+                .isTrue();
+    }
+
     /** See findings/replayed-aof-loses-entries-of-a-capped-stream.sh. */
     @ParameterizedTest
     @CsvSource({

@@ -11,11 +11,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.embeddednode.data.rdb.PortableValue;
 import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.key.Bless;
+import org.clusterarium.model.migration.DataFeature;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
@@ -67,6 +70,9 @@ final class Comparison implements AutoCloseable {
     private volatile Optional<MigrationException> failure = Optional.empty();
     private long changes;
     private boolean isSourceLossChecked;
+
+    /** The streams whose snapshots this pass completes. Until then, a key that differs is no difference. */
+    private List<Spool> unread = List.of();
 
     /**
      * A key that must be copied again.
@@ -189,19 +195,23 @@ final class Comparison implements AutoCloseable {
         unequal.clear();
         repairs.clear();
         changes = 0;
+        unread = run.streams.all().stream().filter(Spool::isUnread).toList();
         isSourceLossChecked = run.streams.isScanning();
         if (run.streams.isScanning()
                 && (completedPass > 0 || !run.values.accepted().contains(Kind.TARGET_NOT_EMPTY))) {
             requireNoLoss(from, to);
         }
         try (QuickCheck quick = new QuickCheck(run)) {
-            boolean hasExpiries = hasExpiries(source, from) || hasExpiries(target, to);
+            boolean hasExpiries = shows("keyspace", InfoReply::hasVolatileKeys, from, to);
+            boolean hasMarks = run.values.from().formats().has(DataFeature.BLESS)
+                    && shows("stats", info -> Bless.count(info).orElse(0) > 0, from, to);
             source.scan(from.addresses(), !run.streams.isScanning() && progress.pace.limit() == 0, (all, strings) -> {
                 List<Key> keys = all.stream()
                         .filter(key -> run.values.has(key.database()))
                         .toList();
                 // skip the quick check in scan mode: it relies on an up-to-date target to find the short strings
-                boolean isQuick = !keys.isEmpty() && !run.streams.isScanning() && progress.pace.limit() == 0;
+                boolean isQuick =
+                        !keys.isEmpty() && !hasMarks && !run.streams.isScanning() && progress.pace.limit() == 0;
                 compareDumps(isQuick ? quick.compare(keys, strings, hasExpiries) : keys);
                 progress.comparedKeys.addAndGet(keys.size());
             });
@@ -213,15 +223,15 @@ final class Comparison implements AutoCloseable {
             findExtra(quick.finish());
         }
         repairUnequalKeys();
+        requireCurrentPass();
+        unread.forEach(spool -> spool.unread(false));
         lastChanges = changes;
     }
 
-    private static boolean hasExpiries(Links links, Layout layout) {
-        NodeCommand keyspace = NodeCommand.of("INFO", "keyspace");
-        return links.exchange(Links.each(layout.addresses(), keyspace)).entrySet().stream()
-                .map(answer -> Links.required(
-                        answer.getKey(), keyspace, answer.getValue().getFirst()))
-                .anyMatch(info -> InfoReply.of(info).hasVolatileKeys());
+    /** Whether a section of INFO shows something on any master of either side. */
+    private boolean shows(String section, Predicate<InfoReply> fact, Layout from, Layout to) {
+        return source.infos(from.addresses(), section).values().stream().anyMatch(fact)
+                || target.infos(to.addresses(), section).values().stream().anyMatch(fact);
     }
 
     private void compareDumps(List<Key> keys) {
@@ -293,7 +303,9 @@ final class Comparison implements AutoCloseable {
         for (Key key : keys) {
             if (!original.containsKey(key)
                     || !copy.containsKey(key)
-                    || difference(original.get(key), copy.get(key)).isPresent()) {
+                    || run.values
+                            .difference(key, original.get(key), copy.get(key))
+                            .isPresent()) {
                 unequal.add(key);
             }
         }
@@ -315,19 +327,6 @@ final class Comparison implements AutoCloseable {
         keys.stream()
                 .filter(key -> !new NodeReply.Int(1).equals(found.get(key)))
                 .forEach(unequal::add);
-    }
-
-    private Optional<Difference.Kind> difference(KeyValue original, KeyValue copy) {
-        if (original.payload().isEmpty() || copy.payload().isEmpty()) {
-            return original.payload().isEmpty()
-                    ? copy.payload().filter(value -> !run.values.mayLack(value)).map(any -> Difference.Kind.EXTRA)
-                    : original.payload()
-                            .filter(value -> !run.values.mayLack(value))
-                            .map(any -> Difference.Kind.MISSING);
-        } else if (!SameValue.in(original.payload().get(), copy.payload().get(), run.values.comparesFieldExpiry())) {
-            return Optional.of(Difference.Kind.VALUE);
-        }
-        return run.values.isSameExpiry(original, copy) ? Optional.empty() : Optional.of(Difference.Kind.EXPIRY);
     }
 
     /** Checks the unequal keys again after the target has caught up, repairs them, and verifies the repairs. */
@@ -398,7 +397,8 @@ final class Comparison implements AutoCloseable {
             KeyValue one = original.get(key);
             KeyValue other = copy.get(key);
             boolean isRead = one != null && other != null;
-            Optional<Difference.Kind> kind = one != null && other != null ? difference(one, other) : Optional.empty();
+            Optional<Difference.Kind> kind =
+                    one != null && other != null ? run.values.difference(key, one, other) : Optional.empty();
             if (isRead && kind.isEmpty()) {
                 changedSinceRead.remove(key);
             } else {
@@ -410,7 +410,13 @@ final class Comparison implements AutoCloseable {
                 }
                 boolean isExpiring =
                         Stream.of(one, other).anyMatch(value -> value != null && expiresBefore(value, soon));
-                boolean isProven = one != null && other != null && canCompare(one, other) && !isExpiring;
+                boolean isProven = one != null
+                        && other != null
+                        && canCompare(one, other)
+                        && !isExpiring
+                        && unread.isEmpty()
+                        && !(kind.equals(Optional.of(Difference.Kind.VALUE))
+                                && run.silentChanges.explains(key, source, target));
                 suspects.add(new Suspect(key, kind.filter(any -> isProven && !run.streams.isScanning()), isNew));
                 changes++;
             }

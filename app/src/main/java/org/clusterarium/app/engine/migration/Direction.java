@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.Notice;
@@ -28,6 +29,7 @@ final class Direction implements AutoCloseable {
     final Target target;
     final Links source;
     final Comparison comparison;
+    final SilentChanges silentChanges;
     final Libraries libraries = new Libraries();
     /** Names of commands that the target has refused. */
     final Set<String> unknownCommands = new HashSet<>();
@@ -50,6 +52,7 @@ final class Direction implements AutoCloseable {
 
         this.target = new Target(to, targetAccess::login, values::require, progress);
         this.source = new Links(from, "DUMP");
+        this.silentChanges = new SilentChanges(this);
         this.comparison = new Comparison(this);
         comparison.start();
     }
@@ -138,6 +141,7 @@ final class Direction implements AutoCloseable {
     void resetFollower() {
         isReady = false;
         isCopying = false;
+        silentChanges.forget();
         comparison.requestPass();
         if (follower != null) {
             follower.close();
@@ -167,6 +171,27 @@ final class Direction implements AutoCloseable {
         return follower != null && follower.isCountingWrites()
                 ? Notice.of(Notice.Kind.TARGET_CHECKED, to.name(), progress.comparedKeys.get())
                 : Notice.of(Notice.Kind.NOT_TOLD, to.name(), "INFO commandstats");
+    }
+
+    /** Has these keys read from the source again. Returns false if there is no follower now. */
+    boolean copyAgain(List<Key> keys) {
+        if (follower != null) {
+            follower.copyAgain(keys);
+        }
+        return follower != null;
+    }
+
+    /** Searches for {@link SilentChanges} while clients write, at the user's pace. The streams are applied between the pages. */
+    void searchSilentChanges() {
+        silentChanges.search(keys -> {
+            progress.pace.used(keys);
+            do {
+                if (!work() && progress.pace.allowed() == 0) {
+                    streams.await(IDLE_MILLIS);
+                }
+            } while (progress.pace.allowed() == 0 && !progress.isStopping());
+            return !progress.isStopping();
+        });
     }
 
     /** Whether the target has everything that was read. */

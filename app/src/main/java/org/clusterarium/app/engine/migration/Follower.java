@@ -267,7 +267,8 @@ final class Follower implements AutoCloseable {
             List<Key> kept =
                     keys.stream().filter(key -> run.values.has(key.database())).toList();
             run.comparison.changed(kept);
-            if (kept.size() == keys.size()) {
+            // while the target lacks keys, a command must not spread a wrong value to a key that was compared already
+            if (kept.size() == keys.size() && (keys.size() == 1 || !cursor.spool.isUnread())) {
                 replay.accept(cursor.spool.number(), position, command, keys, expiring);
             } else {
                 kept.forEach(replay::markStale);
@@ -404,6 +405,10 @@ final class Follower implements AutoCloseable {
         return writes.differs()
                 || !target.positions(firstSlots).entrySet().stream()
                         .allMatch(stored -> replay.isStored(stored.getKey(), stored.getValue()));
+    }
+
+    void copyAgain(List<Key> keys) {
+        keys.forEach(replay::markStale);
     }
 
     boolean isCountingWrites() {

@@ -2,16 +2,21 @@ package org.clusterarium.app.engine.migration;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.app.engine.monitor.survey.KeyFormat;
 import org.clusterarium.embeddednode.data.rdb.DumpPayload;
+import org.clusterarium.embeddednode.data.rdb.PortableValue;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.DataFeature;
 import org.clusterarium.model.migration.Inventory;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.ValueFormats;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
-import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Finds out which RDB value formats one side of a migration writes and accepts. Read-only. */
@@ -21,13 +26,12 @@ final class FormatInspection {
     /** The formats assumed for a server that reports none and has an unknown version. No server reads what it writes, and it reads what all products share. */
     private static final RdbVersions UNPROVEN = new RdbVersions(NO_FORMAT, NO_FORMAT, RdbVersions.SHARED);
 
-    private static final int KEYS_PER_SCAN = 1_000;
     /** The most SCAN commands for each database of a master, so that a preview takes seconds. */
     private static final int MAX_SCANS = 2_000;
 
     private FormatInspection() {}
 
-    static ValueFormats of(Links links, List<NodeAddress> masters, boolean hasArrays) {
+    static ValueFormats of(Links links, List<NodeAddress> masters, Set<DataFeature> features) {
         List<RdbVersions> formats = new ArrayList<>();
         for (NodeAddress master : masters) {
             InfoReply info = links.info(master, "server");
@@ -37,7 +41,7 @@ final class FormatInspection {
                     .orElse(UNPROVEN));
         }
         return new ValueFormats(
-                formats, formats.stream().anyMatch(format -> !DumpPayload.isKnown(format.written())), hasArrays);
+                formats, formats.stream().anyMatch(format -> !DumpPayload.isKnown(format.written())), features);
     }
 
     /** Reads the format from the DUMP of a random key, for a server before 7.0 that hides its version. Empty if it has no key. */
@@ -52,27 +56,44 @@ final class FormatInspection {
         return Optional.empty();
     }
 
-    /** Returns the name of a key of type array, or empty if there is none among the first two million keys of each master and database. */
-    static Optional<String> findArray(Side side, Inventory inventory) {
-        try (Links links = new Links(side, "SCAN")) {
-            return inventory.layout().addresses().stream()
-                    .flatMap(master -> links.info(master, "keyspace").keysByDatabase().keySet().stream()
-                            .flatMap(database -> findArray(links, master, database).stream()))
+    /** Returns the refusal for a key that the target cannot store; empty if there is none among the first two million keys of each master and database. */
+    static Optional<Notice> findNotStorable(Side source, Inventory from, Inventory to) {
+        try (Links links = new Links(source, "SCAN")) {
+            return to.formats().lackedOf(from.formats()).stream()
+                    .filter(feature -> feature != DataFeature.MEMBER_EXPIRY || from.expiringHashes() > 0)
+                    .flatMap(feature -> find(links, from, feature, to.databases())
+                            .map(key -> Notice.of(
+                                    Notice.Kind.NOT_STORABLE,
+                                    to.name(),
+                                    key.id().name(),
+                                    feature.term()))
+                            .stream())
                     .findFirst();
         }
     }
 
-    private static Optional<String> findArray(Links links, NodeAddress master, int database) {
-        String cursor = "0";
-        for (int scans = 0; scans < MAX_SCANS && (scans == 0 || !cursor.equals("0")); scans++) {
-            NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN, "TYPE", "array");
-            List<NodeReply> page = Links.required(master, scan, links.tryAsk(master, database, scan))
-                    .items();
-            if (!page.getLast().texts().isEmpty()) {
-                return Optional.of(KeyName.of(page.getLast().texts().getFirst()));
-            }
-            cursor = page.getFirst().text().orElse("0");
-        }
-        return Optional.empty();
+    private static Optional<Key> find(Links links, Inventory from, DataFeature feature, int databases) {
+        KeySearch search = switch (feature) {
+            case BLESS -> KeySearch.BLESSED;
+            case MEMBER_EXPIRY -> KeySearch.ofType("set");
+            case ARRAYS, BITMAPS, PATH_HASHES -> KeySearch.ofType(feature.term());
+        };
+        List<Key> found = new ArrayList<>();
+        search.run(links, from.layout(), databases, MAX_SCANS, keys -> {
+            found.addAll(feature == DataFeature.MEMBER_EXPIRY ? withExpiringMembers(links, from, keys) : keys);
+            return found.isEmpty();
+        });
+        return found.stream().findFirst();
+    }
+
+    private static List<Key> withExpiringMembers(Links links, Inventory from, List<Key> sets) {
+        return KeyValue.portions(links, from.layout(), sets, links.distance()).stream()
+                .flatMap(portion -> KeyValue.read(links, from.layout(), from, portion, false).entrySet().stream())
+                .filter(set -> set.getValue()
+                        .payload()
+                        .filter(dumped -> PortableValue.hasFieldExpiringBefore(dumped, Long.MAX_VALUE))
+                        .isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

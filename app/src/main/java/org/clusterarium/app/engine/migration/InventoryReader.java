@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.KeyFormat;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.DataFeature;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
@@ -61,8 +62,8 @@ final class InventoryReader {
     private void askAhead() {
         List<NodeCommand> ofAll = new ArrayList<>(Abilities.QUESTIONS);
         ofAll.add(KeyFormat.QUESTION);
-        ofAll.addAll(
-                commands("INFO default", "INFO server", "ARSET", "HPEXPIREAT", "ACL USERS", "ACL GETUSER default"));
+        Stream.of(DataFeature.values()).forEach(feature -> ofAll.add(NodeCommand.of(feature.command())));
+        ofAll.addAll(commands("INFO default", "INFO server", "HPEXPIREAT", "ACL USERS", "ACL GETUSER default"));
         links.askAhead(layout.addresses(), ofAll);
         links.askAhead(
                 List.of(first),
@@ -106,8 +107,8 @@ final class InventoryReader {
                 !abilities.has(Ability.ACL) && hasRunScripts(links, layout),
                 layout.isCluster(),
                 side.hasSentinels());
-        ValueFormats formats = FormatInspection.of(
-                links, layout.addresses(), layout.addresses().stream().allMatch(master -> knows(master, "ARSET")));
+        ValueFormats formats = FormatInspection.of(links, layout.addresses(), features());
+        List<AclUser> acl = usersAndRoles();
         return new Inventory(
                 side.name(),
                 layout,
@@ -121,14 +122,13 @@ final class InventoryReader {
                         links.tryAsk(first, NodeCommand.of("MODULE", "LIST")).items().stream()
                                 .map(module -> module.fields().get("name")),
                         "lua"),
-                users(),
+                users(acl),
                 Libraries.at(links, first).keySet(),
                 layout.addresses().stream().allMatch(master -> knows(master, "HPEXPIREAT")),
                 expiringHashes,
-                // in a snapshot, a value in an unknown format hides all keys after it; DUMP can pass such values on
-                // without parsing them
-                formats.isNewer() ? Optional.of("its RDB format is newer than this program") : refusedReplication(),
-                refusedSwitch(writeStop, abilities),
+                refusedReplication(),
+                refusedSwitch(
+                        writeStop, abilities, acl.stream().map(AclUser::name).anyMatch(AclUser::isRole)),
                 writeStop,
                 links.parameter(first, "repl-backlog-size").orElse(0),
                 links.parameter(first, "min-slaves-to-write").orElse(0) > 0,
@@ -137,6 +137,12 @@ final class InventoryReader {
                         .toList(),
                 side.unnamedMaster(),
                 side.movedMaster());
+    }
+
+    private Set<DataFeature> features() {
+        return Stream.of(DataFeature.values())
+                .filter(feature -> layout.addresses().stream().allMatch(master -> knows(master, feature.command())))
+                .collect(Collectors.toSet());
     }
 
     /** Whether a master has run a script since it started. CONFIG RESETSTAT clears the counters, but not the cache. A master that reports neither may have. */
@@ -168,14 +174,19 @@ final class InventoryReader {
     }
 
     /** Collects the ACL users of all masters, because each server has its own. */
-    private Inventory.Users users() {
-        List<AclUser> users = layout.addresses().stream()
+    private List<AclUser> usersAndRoles() {
+        return layout.addresses().stream()
                 .filter(master ->
                         links.tryAsk(master, NodeCommand.of("ACL", "USERS")).isOk()
                                 && links.tryAsk(master, NodeCommand.of("ACL", "GETUSER", "default"))
                                         .isOk())
                 .flatMap(master -> AclUser.all(links, master).stream())
                 .toList();
+    }
+
+    private Inventory.Users users(List<AclUser> all) {
+        List<AclUser> users =
+                all.stream().filter(user -> !AclUser.isRole(user.name())).toList();
         // a switch cannot take the right to write from users without this table, so a refusal must then end the preview
         WriteCommands writes = new WriteCommands(
                 users.isEmpty() ? links.commandTable(first) : links.ask(first, NodeCommand.of("COMMAND")));
@@ -186,7 +197,7 @@ final class InventoryReader {
                         .collect(Collectors.toSet()),
                 users.stream()
                         .filter(user ->
-                                user.selectors().stream().map(AclRules::of).anyMatch(writes::mayBePermittedBy))
+                                user.selectorsWith(all).map(AclRules::of).anyMatch(writes::mayBePermittedBy))
                         .map(AclUser::name)
                         .collect(Collectors.toSet()),
                 users.stream()
@@ -266,9 +277,15 @@ final class InventoryReader {
     }
 
     /** Returns the first command of a switch that the server refuses. The commands are only queued in a transaction, which checks the permissions, and never run. */
-    private Optional<String> refusedSwitch(WriteStop stop, Abilities abilities) {
-        Stream<String> rights = Stream.of(
-                "CLIENT KILL ID 1", "ACL USERS", "ACL GETUSER default", "ACL DELUSER default", "ACL SETUSER default");
+    private Optional<String> refusedSwitch(WriteStop stop, Abilities abilities, boolean hasRoles) {
+        Stream<String> rights = Stream.concat(
+                Stream.of(
+                        "CLIENT KILL ID 1",
+                        "ACL USERS",
+                        "ACL GETUSER default",
+                        "ACL DELUSER default",
+                        "ACL SETUSER default"),
+                Stream.of("ACL SETROLE any", "ACL DELROLE any").filter(any -> hasRoles));
         Stream<String> needed = switch (stop) {
             case PAUSE -> Stream.concat(Stream.of("CLIENT PAUSE 0 WRITE", "CLIENT UNPAUSE"), rights);
             case ACL -> rights;

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.key.Bless;
+import org.clusterarium.model.migration.DataFeature;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
@@ -24,9 +26,11 @@ import org.clusterarium.model.topology.NodeAddress;
  *
  * @param payload as DUMP answers it; empty if the key does not exist
  * @param expireAtMillis Unix time; negative for none
+ * @param isBlessed whether BLESS protects it from eviction
  * @param offset the replication offset of the master at that moment, if it was asked for
  */
-record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMillis, OptionalLong offset) {
+record KeyValue(
+        NodeAddress master, Optional<byte[]> payload, long expireAtMillis, boolean isBlessed, OptionalLong offset) {
     static final NodeCommand ROLE = NodeCommand.of("ROLE");
 
     /** Servers before 7.0 tell only the time that is left. The point in time that follows from it varies with the time between two commands. */
@@ -54,14 +58,13 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
      * @param isExact whether value, expiry and offset must be read atomically
      */
     static Map<Key, KeyValue> read(Links links, Layout layout, Inventory side, Collection<Key> keys, boolean isExact) {
-        boolean hasExpiryTime = side.has(Ability.EXPIRY_TIME);
         Map<Key, KeyValue> values = new HashMap<>();
         links.each(
                 layout,
                 keys,
-                key -> questions(key, hasExpiryTime, isExact),
+                key -> questions(key, side, isExact),
                 (master, key, replies) ->
-                        of(master, key, replies, hasExpiryTime, isExact).ifPresent(value -> values.put(key, value)));
+                        of(master, key, replies, side, isExact).ifPresent(value -> values.put(key, value)));
         return values;
     }
 
@@ -85,12 +88,15 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
     }
 
     /** The commands whose replies {@link #of} reads. */
-    static List<NodeCommand> questions(Key key, boolean hasExpiryTime, boolean isExact) {
+    static List<NodeCommand> questions(Key key, Inventory side, boolean isExact) {
         List<NodeCommand> questions = new ArrayList<>(List.of(NodeCommand.of("DUMP", key)));
         questions.addAll(
-                hasExpiryTime
+                side.has(Ability.EXPIRY_TIME)
                         ? List.of(NodeCommand.of("PEXPIRETIME", key))
                         : List.of(NodeCommand.of("PTTL", key), NodeCommand.of("TIME")));
+        if (side.formats().has(DataFeature.BLESS)) {
+            questions.add(Bless.get(key.bytes()));
+        }
         if (isExact) {
             questions.addFirst(Transaction.MULTI);
             questions.addAll(List.of(ROLE, Transaction.EXEC));
@@ -111,11 +117,11 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
 
     /** Builds the value of a key from the server's replies; empty if the key cannot be read now. */
     static Optional<KeyValue> of(
-            NodeAddress master, Key key, List<NodeReply> replies, boolean hasExpiryTime, boolean isExact) {
+            NodeAddress master, Key key, List<NodeReply> replies, Inventory side, boolean isExact) {
         for (int i = 0; i < replies.size(); i++) {
-            if (replies.get(i) instanceof NodeReply.Error error) {
+            if (replies.get(i) instanceof NodeReply.Error error && !Bless.isKeyMissing(error)) {
                 MigrationException refusal = MigrationException.answered(
-                        master, questions(key, hasExpiryTime, isExact).get(i).name(), error);
+                        master, questions(key, side, isExact).get(i).name(), error);
                 if (!refusal.isTransient()) {
                     throw refusal;
                 }
@@ -130,7 +136,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
         Optional<byte[]> payload = parts.getFirst() instanceof NodeReply.Text text && expiry.value() != -2
                 ? Optional.of(text.bytes())
                 : Optional.empty();
-        long expireAtMillis = hasExpiryTime || expiry.value() < 0
+        long expireAtMillis = side.has(Ability.EXPIRY_TIME) || expiry.value() < 0
                 ? expiry.value()
                 : expiry.value()
                         + millis(parts.get(2))
@@ -139,7 +145,9 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
                                         master.hostAndPort(),
                                         "TIME",
                                         parts.get(2).complaint()));
+        boolean isBlessed =
+                side.formats().has(DataFeature.BLESS) && Bless.isMarked(parts.get(parts.size() - (isExact ? 2 : 1)));
         return Optional.of(new KeyValue(
-                master, payload, expireAtMillis, isExact ? offset(parts.getLast()) : OptionalLong.empty()));
+                master, payload, expireAtMillis, isBlessed, isExact ? offset(parts.getLast()) : OptionalLong.empty()));
     }
 }

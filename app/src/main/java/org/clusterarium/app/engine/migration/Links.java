@@ -272,6 +272,16 @@ final class Links implements AutoCloseable {
         return InfoReply.of(ask(server, NodeCommand.of("INFO", section)));
     }
 
+    /** Asks the servers side by side. */
+    Map<NodeAddress, InfoReply> infos(Collection<NodeAddress> servers, String section) {
+        NodeCommand question = NodeCommand.of("INFO", section);
+        Map<NodeAddress, InfoReply> infos = new LinkedHashMap<>();
+        exchange(each(servers, question))
+                .forEach((server, replies) ->
+                        infos.put(server, InfoReply.of(required(server, question, replies.getFirst()))));
+        return infos;
+    }
+
     /** Returns a numeric configuration parameter, or empty if the server does not report it. */
     OptionalLong parameter(NodeAddress server, String name) {
         return parameter(tryAsk(server, NodeCommand.of("CONFIG", "GET", name)));
@@ -355,10 +365,8 @@ final class Links implements AutoCloseable {
      */
     void scan(Collection<NodeAddress> servers, boolean findsStrings, BiConsumer<List<Key>, List<Key>> portion) {
         Map<Integer, Map<NodeAddress, String>> cursors = new TreeMap<>();
-        NodeCommand keyspace = NodeCommand.of("INFO", "keyspace");
-        exchange(each(servers, keyspace))
-                .forEach((server, replies) -> InfoReply.of(required(server, keyspace, replies.getFirst()))
-                        .keysByDatabase()
+        infos(servers, "keyspace")
+                .forEach((server, info) -> info.keysByDatabase()
                         .keySet()
                         .forEach(database -> cursors.computeIfAbsent(database, first -> new LinkedHashMap<>())
                                 .put(server, "0")));
@@ -399,7 +407,8 @@ final class Links implements AutoCloseable {
                 : List.of(all);
     }
 
-    private static List<Key> keys(int database, NodeReply page) {
+    /** The keys in a reply to SCAN, without the position keys. */
+    static List<Key> keys(int database, NodeReply page) {
         return page.items().stream()
                 .skip(1)
                 .flatMap(names -> names.texts().stream())

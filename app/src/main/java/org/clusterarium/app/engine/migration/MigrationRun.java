@@ -153,7 +153,11 @@ public final class MigrationRun implements Migration {
         }
         int switchesBefore = folder.record().switches();
         try {
-            if (checkReadyToSwitch(current, wanted)) {
+            if (!wanted.hasSearchedSilentChanges) {
+                // the pause is then left only with the changes of a moment
+                current.searchSilentChanges();
+                wanted.hasSearchedSilentChanges = true;
+            } else if (checkReadyToSwitch(current, wanted)) {
                 isSwitching = true;
                 SwitchLock.during(from.side(), to.side(), () -> switchNow(current, wanted));
                 pendingSwitch.set(null);

@@ -133,11 +133,9 @@ public final class MigrationService {
         if (wasClosed && BackupUsers.mayHaveTakenWrites(to)) {
             preview = preview.with(Notice.of(Kind.OLD_SIDE_OPEN, to.name()));
         }
-        return preview.stopsAtArrays()
-                ? FormatInspection.findArray(from, preview.from())
-                        .map(preview::withArray)
-                        .orElse(preview)
-                : preview;
+        return FormatInspection.findNotStorable(from, preview.from(), preview.to())
+                .map(preview::with)
+                .orElse(preview);
     }
 
     /** The risks that count as accepted: these, and those of earlier starts. */

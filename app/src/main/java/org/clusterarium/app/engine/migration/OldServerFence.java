@@ -18,6 +18,7 @@ import org.clusterarium.app.engine.connect.DirectSocket;
 import org.clusterarium.model.check.FenceCheck;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
@@ -234,9 +235,9 @@ final class OldServerFence {
      *
      * @throws MigrationException if the key cannot be read, or if the master has written meanwhile
      */
-    KeyValue read(Key key) {
+    KeyValue read(Key key, Inventory source) {
         NodeAddress master = layout.masterOf(key.slot()).orElseThrow().address();
-        List<NodeCommand> questions = KeyValue.questions(key, false, false);
+        List<NodeCommand> questions = KeyValue.questions(key, source, false);
         int extraCommands = writeStop == WriteStop.UNASSIGN ? 2 : 0;
         if (extraCommands > 0) {
             questions.addAll(0, List.of(KeyValue.ROLE, NodeCommand.of("CLUSTER", "ADDSLOTS", key.slot())));
@@ -246,10 +247,14 @@ final class OldServerFence {
                 master, key.database(), links.send(master, Links.withSelect(key.database(), questions)));
         boolean isUnchanged =
                 extraCommands == 0 || KeyValue.offset(replies.getFirst()).equals(KeyValue.offset(replies.getLast()));
-        return KeyValue.of(master, key, replies.subList(extraCommands, replies.size() - extraCommands), false, false)
+        return KeyValue.of(master, key, replies.subList(extraCommands, replies.size() - extraCommands), source, false)
                 .filter(any -> isUnchanged)
-                .map(value ->
-                        new KeyValue(master, value.payload(), value.expireAtMillis(), OptionalLong.of(offset(master))))
+                .map(value -> new KeyValue(
+                        master,
+                        value.payload(),
+                        value.expireAtMillis(),
+                        value.isBlessed(),
+                        OptionalLong.of(offset(master))))
                 .orElseThrow(() -> new MigrationException(Kind.NOT_NOW, master.hostAndPort(), "DUMP"));
     }
 

@@ -112,12 +112,12 @@ final class RightsFiles {
         for (AclUser user : AclUser.all(links, server)) {
             String rules = previous.get(user.name());
             if (rules != null) {
-                commands.add(WriteAccess.setUser(user.name(), rules));
-                back.add(WriteAccess.setUser(user.name(), user.commands()));
+                commands.add(AclUser.set(user.name(), rules));
+                back.add(AclUser.set(user.name(), user.commands()));
             } else if (MigrationUsers.originalOf(user.name()).isPresent()) {
                 // after a restart, a backup user would claim that the server is still read-only
-                commands.add(NodeCommand.of("ACL", "DELUSER", user.name()));
-                back.add(WriteAccess.setUser(user.name(), "reset " + user.commands()));
+                commands.add(AclUser.delete(user.name()));
+                back.add(AclUser.create(user.name(), user.commands()));
             }
         }
         commands.add(save.orElseThrow());

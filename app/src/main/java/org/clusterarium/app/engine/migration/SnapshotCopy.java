@@ -6,10 +6,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.keys.ShardFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
+import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.key.Bless;
+import org.clusterarium.model.migration.DataFeature;
 import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Position;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Replay;
@@ -33,6 +39,7 @@ final class SnapshotCopy implements AutoCloseable {
     private final Replay replay;
     private final Target target;
     private final Values values;
+    private final Links sourceLinks;
     private final Progress progress;
     private final ShardFile source;
     private final RdbFile file;
@@ -51,6 +58,7 @@ final class SnapshotCopy implements AutoCloseable {
         this.replay = replay;
         this.target = run.target;
         this.values = run.values;
+        this.sourceLinks = run.source;
         this.progress = run.progress;
         this.position = from;
         this.hasAbsoluteSet = values.to().has(Ability.ABSOLUTE_SET);
@@ -81,8 +89,19 @@ final class SnapshotCopy implements AutoCloseable {
         long targetKeys = target.count(slots, values);
         long snapshotKeys = 0;
         RdbFile counted = RdbFile.open(source, false);
-        while (2 * snapshotKeys < targetKeys && counted.next()) {
-            snapshotKeys += slots.contains(HashSlot.of(counted.key())) ? 1 : 0;
+        try {
+            while (2 * snapshotKeys < targetKeys && counted.next()) {
+                snapshotKeys += slots.contains(HashSlot.of(counted.key())) ? 1 : 0;
+            }
+        } catch (RdbFormatException unread) {
+            // the keys behind an unknown value cannot be counted, so the master is asked
+            snapshotKeys = sourceLinks
+                    .info(
+                            spool.master()
+                                    .orElseThrow(() -> new MigrationException(
+                                            Notice.Kind.NO_MASTER, values.from().name())),
+                            "keyspace")
+                    .keys();
         }
         values.requireNoLoss(
                 spool.master()
@@ -101,6 +120,19 @@ final class SnapshotCopy implements AutoCloseable {
         return position >= spool.head().snapshotBytes();
     }
 
+    /** A file cannot be read beyond a value of an unknown type. The comparison then copies the other keys by DUMP, while the stream is replayed as usual. */
+    private boolean next() throws IOException {
+        try {
+            return file.next();
+        } catch (RdbFormatException unread) {
+            if (unread.kind() != RdbFormatException.Kind.NEWER) {
+                throw unread;
+            }
+            spool.unread(true);
+            return false;
+        }
+    }
+
     /** Copies some keys, and returns their number. */
     int step(int maxKeys) throws IOException {
         Map<Integer, List<Transaction>> byDatabase = new HashMap<>();
@@ -109,18 +141,22 @@ final class SnapshotCopy implements AutoCloseable {
         int portionKeys = Math.min(maxKeys, target.perRound(PORTION_KEYS));
         int portionBytes = target.perRound(PORTION_BYTES);
         boolean hasMore = true;
-        while (keys < portionKeys && file.offset() - start < portionBytes && (hasMore = file.next())) {
+        while (keys < portionKeys && file.offset() - start < portionBytes && (hasMore = next())) {
             byte[] name = file.key();
             if (file.offset() <= position || PositionKeys.contains(name) || !values.has(file.database())) {
                 continue;
             }
             int slot = HashSlot.of(name);
-            if (movingSlots.contains(slot)) {
+            // a mark that the target cannot store is read again, so that the user can clear it and resume
+            if (movingSlots.contains(slot)
+                    || file.isBlessed()
+                            && slotsToCopy.contains(slot)
+                            && !values.to().formats().has(DataFeature.BLESS)) {
                 replay.markStale(Key.of(file.database(), name));
             } else if (slotsToCopy.contains(slot)) {
                 byDatabase
                         .computeIfAbsent(file.database(), any -> new ArrayList<>())
-                        .add(new Transaction(slot, writes(name)));
+                        .add(new Transaction(slot, withMark(name, writes(name))));
                 keys++;
                 progress.countCopy(slot);
             }
@@ -131,6 +167,13 @@ final class SnapshotCopy implements AutoCloseable {
             replay.reached(spool.number(), position, slotsToCopy);
         }
         return keys;
+    }
+
+    private List<Write> withMark(byte[] name, List<Write> writes) {
+        return file.isBlessed()
+                ? Stream.concat(writes.stream(), Stream.of(new Write(file.database(), Bless.set(name), List.of())))
+                        .toList()
+                : writes;
     }
 
     private List<Write> writes(byte[] name) throws IOException {

@@ -39,6 +39,8 @@ final class Spool {
     private static final long KEPT_BYTES = 64 << 20;
 
     private final int number;
+    private static final String UNREAD = "unread";
+
     private final Path folder;
     /** The positions at which the files of commands begin. */
     private final NavigableSet<Long> segments = new ConcurrentSkipListSet<>();
@@ -47,12 +49,14 @@ final class Spool {
     private volatile long end;
     private volatile long confirmed;
     private volatile Optional<NodeAddress> master = Optional.empty();
+    private volatile boolean isUnread;
     private final AtomicInteger connections = new AtomicInteger();
     private @Nullable FileChannel openSegment;
 
     private Spool(Path folder, StreamHead head) {
         this.number = Integer.parseInt(folder.getFileName().toString());
         this.folder = folder;
+        this.isUnread = Files.exists(folder.resolve(UNREAD));
         this.head = head;
         this.end = Math.max(0, head.snapshotBytes());
     }
@@ -104,6 +108,24 @@ final class Spool {
 
     Path snapshot() {
         return folder.resolve("snapshot.rdb");
+    }
+
+    /** Whether the target lacks the keys behind a value of the snapshot that cannot be read. It holds until a comparison has copied them, also across a resume. */
+    boolean isUnread() {
+        return isUnread;
+    }
+
+    void unread(boolean lacksKeys) {
+        try {
+            if (lacksKeys) {
+                OwnerOnly.appendBytes(folder.resolve(UNREAD)).close();
+            } else {
+                Files.deleteIfExists(folder.resolve(UNREAD));
+            }
+            isUnread = lacksKeys;
+        } catch (IOException e) {
+            throw Folders.failed(folder, e);
+        }
     }
 
     boolean hasSnapshot() {

@@ -33,11 +33,11 @@ final class StaleKeyCopy {
     void copyAll(OldServerFence stopped) {
         while (replay.staleKeys() > 0) {
             for (Key key : replay.nextStale(STALE_KEYS)) {
-                KeyValue value = stopped.read(key);
+                KeyValue value = stopped.read(key, run.values.from());
                 Optional<Spool> spool = stopped.spoolOf(value);
                 replay.copied(
                         key,
-                        writeCommands(key, value),
+                        run.values.replacing(key, value),
                         spool.map(Spool::number).orElse(Replay.NO_STREAM),
                         spool.map(stream -> stream.positionOf(value.offset().orElseThrow()))
                                 .orElse(0L));
@@ -69,7 +69,7 @@ final class StaleKeyCopy {
     private int queueCopies(Map<Key, KeyValue> read) {
         int before = replay.staleKeys();
         read.forEach((key, value) -> {
-            List<NodeCommand> writes = writeCommands(key, value);
+            List<NodeCommand> writes = run.values.replacing(key, value);
             Optional<Spool> spool = streams.at(value.master())
                     .filter(isFollowed)
                     .filter(any -> value.offset().isPresent());
@@ -86,11 +86,5 @@ final class StaleKeyCopy {
         });
         run.comparison.copied(read.keySet());
         return before - replay.staleKeys();
-    }
-
-    private List<NodeCommand> writeCommands(Key key, KeyValue value) {
-        return value.payload()
-                .map(payload -> run.values.writing(key, payload, value.expireAtMillis()))
-                .orElse(List.of(NodeCommand.of("UNLINK", key)));
     }
 }

@@ -19,6 +19,7 @@ import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.SilentChange;
 import org.clusterarium.model.migration.StreamHead;
 import org.clusterarium.model.migration.WriteStop;
 import org.clusterarium.model.parse.Ability;
@@ -30,7 +31,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * <ol>
  * <li>The masters of the source pause writes. The pause expires automatically, even if this process dies.
  * <li>The last write arrives in the target. If that takes too long, the pause is ended and clients have only waited.
- * <li>The source becomes read-only.
+ * <li>The source becomes read-only. Changes that it has not replicated are copied.
  * <li>The target is checked for changes since the comparison.
  * <li>The replication offsets of the target are saved. The old deployment will follow from there, without a full copy.
  * </ol>
@@ -40,6 +41,7 @@ final class Switch {
     /** Timeout for the last writes to reach the target. It leaves time for the other steps within one second. */
     private static final long DRAIN_MILLIS = 600;
 
+    private static final long SEARCH_MILLIS = 300;
     private static final long REPLICAS_MILLIS = 300;
     private static final long PAUSE_MILLIS = 3_000;
 
@@ -91,14 +93,18 @@ final class Switch {
         }
         direction.compareLibraries();
         drain(PAUSE_MILLIS, () -> true);
-        List<Notice> warnings = List.of();
+        List<Notice> warnings = new ArrayList<>();
         try {
+            List<SilentChange> unsearched;
             if (stopsWrites && !sourceInventory.writeStop().usesRights()) {
-                stopWritesWithoutAcl(from);
+                unsearched = stopWritesWithoutAcl(from);
             } else {
-                warnings = stopWritesByAcl(from);
+                warnings.addAll(stopWritesByAcl(from));
                 drainLastWrites(from);
+                unsearched = copySilentChanges();
             }
+            unsearched.forEach(
+                    change -> warnings.add(Notice.of(Kind.NOT_REPLICATED, sourceInventory.name(), change.name())));
             awaitReplicas();
             direction.target.watchMemory();
             direction.requireSameTarget();
@@ -172,7 +178,18 @@ final class Switch {
         drain(DRAIN_MILLIS, direction::isClean);
     }
 
-    private void stopWritesWithoutAcl(Layout from) {
+    /** Returns the commands whose keys could not all be compared in the time that clients may wait. */
+    private List<SilentChange> copySilentChanges() {
+        long deadline = Pace.millis() + SEARCH_MILLIS;
+        List<SilentChange> unsearched = direction.silentChanges.search(keys -> Pace.millis() < deadline);
+        if (!direction.isClean()) {
+            drain(DRAIN_MILLIS, direction::isClean);
+        }
+        return unsearched;
+    }
+
+    /** Returns the commands whose silent changes the target may lack. */
+    private List<SilentChange> stopWritesWithoutAcl(Layout from) {
         Map<NodeAddress, Spool> spools = new HashMap<>();
         from.addresses().forEach(master -> direction.streams.at(master).ifPresent(spool -> spools.put(master, spool)));
         OldServerFence fence =
@@ -193,13 +210,14 @@ final class Switch {
                 throw new MigrationException(
                         Kind.SWITCH_POSTPONED, target.side().name());
             }
-        } else {
-            drainLastWrites(from);
-            if (fence.hasMissedScripts()) {
-                throw new MigrationException(
-                        Kind.SWITCH_POSTPONED, target.side().name());
-            }
+            // these servers can no longer be scanned
+            return direction.silentChanges.unsearched();
         }
+        drainLastWrites(from);
+        if (fence.hasMissedScripts()) {
+            throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
+        }
+        return copySilentChanges();
     }
 
     /** Makes the master create its replication backlog. A master without replicas has none until a replica asks to sync, even if that one leaves at once. */

@@ -14,6 +14,7 @@ final class SwitchRequest {
 
     int targetChanges;
     int serverRisks;
+    boolean hasSearchedSilentChanges;
     long notBeforeMillis = Pace.millis();
 
     SwitchRequest(String redirect, Set<Kind> accepted) {

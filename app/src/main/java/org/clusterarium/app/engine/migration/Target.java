@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.clusterarium.embeddednode.data.rdb.PortableValue;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.key.Bless;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
@@ -40,7 +41,8 @@ import org.clusterarium.model.topology.SlotSet;
 final class Target implements AutoCloseable {
     private static final String CLIENT_NAME = "clusterarium-migration";
     private static final Pattern OWN_CLIENT = Pattern.compile("(?m)^id=(\\d+) .* name=" + CLIENT_NAME + " ");
-    private static final Set<String> BUILT_IN_TYPES = Set.of("string", "list", "set", "zset", "hash", "stream");
+    private static final Set<String> BUILT_IN_TYPES =
+            Set.of("string", "list", "set", "zset", "hash", "stream", "array", "bitmap", "pathhash");
 
     private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
     /** After a write has waited this long, for example for a moving slot, the user is notified and retries slow down. */
@@ -197,7 +199,8 @@ final class Target implements AutoCloseable {
 
     /** Throws if the reply is an error. A failed RESTORE of a module's value is tolerated if the user has accepted that risk. */
     private void requireWritten(Transaction part, NodeCommand command, NodeReply reply) {
-        if (reply instanceof NodeReply.Error error) {
+        // a key that has just expired needs no mark
+        if (reply instanceof NodeReply.Error error && !(command.name().equals("BLESS") && Bless.isKeyMissing(error))) {
             boolean isUnknown = command.name().equals("RESTORE") && error.code().equals("ERR");
             if (!isUnknown || !PortableValue.isModuleValue(command.word(3))) {
                 throw MigrationException.answered(masterOf(part), command.name(), error);

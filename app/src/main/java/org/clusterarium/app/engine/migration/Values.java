@@ -2,13 +2,18 @@ package org.clusterarium.app.engine.migration;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.embeddednode.data.rdb.PortableValue;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
+import org.clusterarium.embeddednode.data.rdb.SameValue;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.key.Bless;
+import org.clusterarium.model.migration.DataFeature;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.MigrationStatus.Difference;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.parse.Ability;
 
@@ -37,14 +42,29 @@ record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBac
         return from.has(Ability.EXPIRY_TIME) && to.has(Ability.EXPIRY_TIME);
     }
 
-    boolean isSameExpiry(KeyValue one, KeyValue other) {
+    private boolean isSameExpiry(KeyValue one, KeyValue other) {
         return one.expireAtMillis() < 0 || other.expireAtMillis() < 0 || hasExactExpiries()
                 ? one.expireAtMillis() == other.expireAtMillis()
                 : Math.abs(one.expireAtMillis() - other.expireAtMillis()) <= KeyValue.EXPIRY_TOLERANCE_MILLIS;
     }
 
-    boolean comparesFieldExpiry() {
-        return from.hasFieldExpiry() && to.hasFieldExpiry();
+    /** @throws MigrationException if the key has a mark that the target cannot store */
+    Optional<Difference.Kind> difference(Key key, KeyValue original, KeyValue copy) {
+        if (original.payload().isEmpty() || copy.payload().isEmpty()) {
+            return original.payload()
+                    .or(copy::payload)
+                    .filter(value -> !mayLack(value))
+                    .map(any -> original.payload().isEmpty() ? Difference.Kind.EXTRA : Difference.Kind.MISSING);
+        }
+        if (original.isBlessed()) {
+            requireFeature(DataFeature.BLESS, key);
+        }
+        if (original.isBlessed() != copy.isBlessed()
+                || !SameValue.in(
+                        original.payload().get(), copy.payload().get(), from.hasFieldExpiry() && to.hasFieldExpiry())) {
+            return Optional.of(Difference.Kind.VALUE);
+        }
+        return isSameExpiry(original, copy) ? Optional.empty() : Optional.of(Difference.Kind.EXPIRY);
     }
 
     /**
@@ -75,8 +95,32 @@ record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBac
         }
     }
 
+    /** @throws MigrationException if the target lacks a feature that this key uses */
+    void requireFeature(DataFeature feature, Key key) {
+        if (!to.formats().has(feature)) {
+            throw new MigrationException(Kind.NOT_STORABLE, to.name(), key.id().name(), feature.term());
+        }
+    }
+
+    /** The commands that make the key as it was read from the source. */
+    List<NodeCommand> replacing(Key key, KeyValue value) {
+        List<NodeCommand> commands = new ArrayList<>();
+        // RESTORE would keep a mark of BLESS
+        if (value.payload().isEmpty() || to.formats().has(DataFeature.BLESS)) {
+            commands.add(NodeCommand.of("UNLINK", key));
+        }
+        value.payload().ifPresent(dumped -> {
+            commands.addAll(writing(key, dumped, value.expireAtMillis()));
+            if (value.isBlessed()) {
+                requireFeature(DataFeature.BLESS, key);
+                commands.add(Bless.set(key.bytes()));
+            }
+        });
+        return commands;
+    }
+
     /** Whether the other side may lack this value. */
-    boolean mayLack(byte[] payload) {
+    private boolean mayLack(byte[] payload) {
         return accepted.contains(Kind.MODULES) && PortableValue.isModuleValue(payload);
     }
 
@@ -86,14 +130,15 @@ record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBac
      * @param expireAtMillis Unix time; negative for none
      */
     List<NodeCommand> writing(Key key, byte[] dumped, long expireAtMillis) {
-        if (PortableValue.isArray(dumped) && !to.formats().hasArrays()) {
-            throw new MigrationException(Kind.ARRAYS, to.name(), key.id().name());
+        if (PortableValue.isArray(dumped)) {
+            requireFeature(DataFeature.ARRAYS, key);
         }
         PortableValue value;
         try {
             value = PortableValue.of(dumped, to.formats()::reads);
         } catch (RdbFormatException unknown) {
-            throw new MigrationException(Kind.VALUE_NOT_READ, key.id().name(), String.valueOf(unknown.getMessage()));
+            throw new MigrationException(
+                    Kind.NOT_STORABLE, to.name(), key.id().name(), String.valueOf(unknown.getMessage()));
         }
         List<NodeCommand> commands = new ArrayList<>(1);
         commands.add(NodeCommand.of("RESTORE", key, Math.max(0, expireAtMillis), value.payload(), "REPLACE", "ABSTTL"));

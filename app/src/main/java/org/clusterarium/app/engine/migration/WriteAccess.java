@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a deployment read-only for its applications, and writable again, by removing the write permission from all ACL users. The migration still writes there with
+ * Makes a deployment read-only for its applications, and writable again, by removing the write permission from all ACL users and roles. The migration still writes there with
  * its own user, whose password only this process knows. Not thread-safe.
  *
  * <p>The previous rights are in the record, and in a {@linkplain MigrationUsers#backupOf backup user} on each server. A server persists or loses its backup users
@@ -145,11 +145,11 @@ final class WriteAccess implements AutoCloseable {
 
     /** Creates the backup users and removes the write permission. Call it after {@link #saveRights}. Administrators can still move slots. */
     void close(Layout layout) {
-        change(layout, rights -> setUser(MigrationUsers.backupOf(rights.user()), "reset " + rights.commands()));
+        change(layout, rights -> AclUser.create(MigrationUsers.backupOf(rights.user()), rights.commands()));
         layout.servers().forEach(server -> requireRights(server, MigrationUsers::backupOf));
         change(
                 layout,
-                rights -> setUser(
+                rights -> AclUser.set(
                         rights.user(),
                         "-@write" + uncategorised
                                 + (rights.commands().equals(ALL) ? " +migrate +restore-asking" : "")));
@@ -167,7 +167,7 @@ final class WriteAccess implements AutoCloseable {
                         server,
                         savedRightsAt(server)
                                 .map(Rights::user)
-                                .filter(user -> !excepted.contains(user))
+                                .filter(user -> !excepted.contains(user) && !AclUser.isRole(user))
                                 .flatMap(user -> Stream.of(
                                         NodeCommand.of("ACL", "DRYRUN", user, "SET", "key", "value"),
                                         NodeCommand.of("ACL", "DRYRUN", user, "FLUSHALL")))
@@ -205,7 +205,7 @@ final class WriteAccess implements AutoCloseable {
         }
         links.close();
         Layout layout = side.poll();
-        change(layout, rights -> setUser(rights.user(), rights.commands()));
+        change(layout, WriteAccess::restore);
         layout.servers().forEach(server -> requireRights(server, user -> user));
         change(layout, WriteAccess::deleteBackup);
         hasOutdatedFiles = true;
@@ -303,8 +303,7 @@ final class WriteAccess implements AutoCloseable {
     Optional<Notice> stillClosed() {
         String servers = closed().stream().map(Rights::server).distinct().collect(Collectors.joining(", "));
         String commands = closed().stream()
-                .map(rights -> "ACL SETUSER " + rights.user() + " " + rights.commands() + "; ACL DELUSER "
-                        + MigrationUsers.backupOf(rights.user()))
+                .map(rights -> OldServerFence.line(restore(rights)) + "; " + OldServerFence.line(deleteBackup(rights)))
                 .distinct()
                 .collect(Collectors.joining("; "));
         return Optional.of(Notice.of(Notice.Kind.STILL_READ_ONLY, servers, commands))
@@ -367,13 +366,12 @@ final class WriteAccess implements AutoCloseable {
         links.change(commands);
     }
 
-    static NodeCommand setUser(String user, String rules) {
-        return NodeCommand.of(Stream.concat(Stream.of("ACL", "SETUSER", user), Stream.of(rules.split(" ")))
-                .toArray());
+    private static NodeCommand restore(Rights rights) {
+        return AclUser.set(rights.user(), rights.commands());
     }
 
     private static NodeCommand deleteBackup(Rights rights) {
-        return NodeCommand.of("ACL", "DELUSER", MigrationUsers.backupOf(rights.user()));
+        return AclUser.delete(MigrationUsers.backupOf(rights.user()));
     }
 
     /** Deletes the migration's ACL user on all servers. Returns a notice for each migration user that remains although it is no longer needed. */

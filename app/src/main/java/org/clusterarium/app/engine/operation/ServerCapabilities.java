@@ -221,6 +221,11 @@ public final class ServerCapabilities {
         return new MoveEnds(move, of(move.source()), of(move.target()));
     }
 
+    /** Whether keys of the node can have a mark of BLESS. */
+    public boolean hasBless(NodeId node) {
+        return of(node).traits().contains(ServerFeatures.Trait.HAS_BLESS);
+    }
+
     /** Whether the node evicts keys when its memory is full. */
     public boolean evicts(NodeId node) {
         return of(node).evicts();

@@ -15,6 +15,7 @@ import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.key.Bless;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.NodeInfo;
@@ -62,6 +63,7 @@ public record ServerFeatures(
         RUNS_SCRIPTS_AND_TRANSACTIONS,
         /** It has {@code min-replicas-to-write}. */
         NEEDS_REPLICAS,
+        HAS_BLESS,
         LACKS_COPY_COMMAND
     }
 
@@ -128,7 +130,7 @@ public record ServerFeatures(
         return new ServerFeatures(
                 KeyFormat.of(info, replies.get(7)),
                 MasterProbes.slotMoveCommands(replies.get(0)),
-                traits(InfoReply.of(replies.get(5)), replies.get(8), settings),
+                traits(info, InfoReply.of(replies.get(5)), replies.get(8), settings),
                 libraries(replies.get(6)),
                 databases,
                 usedDatabases,
@@ -145,7 +147,8 @@ public record ServerFeatures(
                 info.text("master_replid"));
     }
 
-    private static Set<Trait> traits(InfoReply commandStats, NodeReply copyCommands, Map<String, String> settings) {
+    private static Set<Trait> traits(
+            InfoReply info, InfoReply commandStats, NodeReply copyCommands, Map<String, String> settings) {
         Set<Trait> traits = EnumSet.noneOf(Trait.class);
         if (countsMsetex(commandStats)) {
             traits.add(Trait.RUNS_MSETEX);
@@ -155,6 +158,9 @@ public record ServerFeatures(
         }
         if (WriteCheck.wantedReplicas(settings) > 0) {
             traits.add(Trait.NEEDS_REPLICAS);
+        }
+        if (Bless.count(info).isPresent()) {
+            traits.add(Trait.HAS_BLESS);
         }
         if (lacksCopyCommand(copyCommands)) {
             traits.add(Trait.LACKS_COPY_COMMAND);

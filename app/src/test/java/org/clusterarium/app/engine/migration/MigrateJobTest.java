@@ -303,7 +303,7 @@ class MigrateJobTest {
                 MigrationServers older = MigrationServers.single(TestServer.VALKEY_9)) {
             source.run("XADD orders 1-1 item tea; XGROUP CREATE orders g 0; XREADGROUP GROUP g c STREAMS orders >;"
                     + "XNACK orders g FAIL IDS 1 1-1; SELECT 3; ARINSERT seats ann 12 1.5 " + "long".repeat(50));
-            refused(source, older, "--dry-run", "cannot store arrays", "seats");
+            refused(source, older, "--dry-run", "cannot store the key seats (array)");
             done(source, same, "--yes --switch");
             assertThat(commands.said()).doesNotContain("another value");
             same.run("SELECT 3; MOVE seats 0");

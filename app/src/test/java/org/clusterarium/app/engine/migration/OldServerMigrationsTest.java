@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Notice;
@@ -123,11 +124,13 @@ class OldServerMigrationsTest {
                 ServerGateway gateway = Client.gateway()) {
             Side side = old.side(gateway);
             old.run("SETEX kept 9000 x");
+            Inventory inventory = InventoryReader.of(side);
             try (Links links = new Links(side, "INFO")) {
                 OldServerFence fence = new OldServerFence(side, links, side.completeLayout(), way, Map.of());
                 StoppedServers.remember(folder, side, fence.undo());
                 fence.close();
-                assertThat(fence.read(new Key(0, "kept")).expireAtMillis()).isGreaterThan(System.currentTimeMillis());
+                assertThat(fence.read(new Key(0, "kept"), inventory).expireAtMillis())
+                        .isGreaterThan(System.currentTimeMillis());
                 assertThat(old.ask("SET", "late", 1).isOk()).isFalse();
                 boolean hasScriptWritten = old.ask("EVAL", "return redis.call('set', KEYS[1], 1)", 1, "late")
                         .isOk();

@@ -2,11 +2,9 @@ package org.clusterarium.app.engine.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.clusterarium.app.engine.operation.MoveEnds;
 import org.clusterarium.app.engine.operation.ServerFeatures;
-import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.KnownDefect;
@@ -14,13 +12,10 @@ import org.clusterarium.model.plan.AtomicObstacle;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 
 /** Looks for losses that known defects cause in a part of a move, and that no count of keys shows. Servers without such a defect are not asked. */
 final class DefectWatch {
-    /** A source with so many marks that its scan takes more rounds counts as unknown. */
-    private static final int MAX_SCAN_ROUNDS = 100;
 
     private final StepIo io;
     private final StepContext context;
@@ -42,9 +37,8 @@ final class DefectWatch {
      * @throws RefusedException if an end has run MSETEX, so that no further slots move. A repair goes on, because it must close its slots
      */
     void around(Runnable move) {
-        doubtBlessMarks();
         try {
-            move.run();
+            withMarks(move);
         } catch (RuntimeException early) {
             // an end may hang, and a stop must not wait for it
             doubtMsetex(io::askWithTimeout);
@@ -81,37 +75,18 @@ final class DefectWatch {
         return counted;
     }
 
-    /** Runs before the move, because the marks are gone afterwards. One doubt about a source is enough. */
-    private void doubtBlessMarks() {
-        NodeId source = part.source();
-        if (!isAtomic
-                && ends.with(KnownDefect.BLESS_DROPPED).contains(source)
-                && !context.withDoubtedMarks.contains(source)) {
-            scanBlessMarks().ifPresent(doubt -> {
-                io.progress().doubt(doubt, source);
-                context.withDoubtedMarks.add(source);
-            });
+    private void withMarks(Runnable move) {
+        if (isAtomic || !context.capabilities().hasBless(part.source())) {
+            move.run();
+            return;
         }
-    }
-
-    /** Returns the doubt; empty if a complete scan has found no marked key in the slots. Redis has one database in a cluster. */
-    private Optional<AtomicObstacle> scanBlessMarks() {
-        String cursor = "0";
-        for (int round = 0; round < MAX_SCAN_ROUNDS; round++) {
-            io.checkStop();
-            List<NodeReply> page = io.ask(part.source(), NodeCommand.of("BLESS", "SCAN", cursor, "NO-EVICT"))
-                    .items();
-            if (page.size() != 2 || page.getFirst().text().isEmpty() || !(page.getLast() instanceof NodeReply.Array)) {
-                break;
-            } else if (page.getLast().texts().stream()
-                    .anyMatch(key -> part.slots().contains(HashSlot.of(key)))) {
-                return Optional.of(AtomicObstacle.CHECK_BLESS_DROPPED);
-            }
-            cursor = page.getFirst().exact();
-            if (cursor.equals("0")) {
-                return Optional.empty();
-            }
-        }
-        return Optional.of(AtomicObstacle.CHECK_BLESS_UNKNOWN);
+        boolean isBegun = context.now()
+                .node(part.target())
+                .filter(target -> !target.slots()
+                        .plus(target.markedSlots())
+                        .and(part.slots())
+                        .isEmpty())
+                .isPresent();
+        new BlessMarks(io, context.addressOf(part.source()), 0).aroundSlots(part, isBegun, move);
     }
 }

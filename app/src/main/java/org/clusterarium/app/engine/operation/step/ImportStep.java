@@ -6,11 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.key.Bless;
 import org.clusterarium.model.operation.Distance;
 import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
@@ -60,6 +62,8 @@ final class ImportStep implements Step {
 
     /** A node of another cluster refuses a MIGRATE with keys of several slots. */
     private boolean batchesBySlot;
+
+    private boolean hasBless;
 
     ImportStep(StepContext context, PlanStep.ImportKeys step) {
         this.context = context;
@@ -111,6 +115,7 @@ final class ImportStep implements Step {
                 .allMatch(ImportStep::hasNoKeys);
         requireNoLoss(io, beginLossCheck());
         InfoReply sourceBefore = InfoReply.of(askSource(io, StepIo.INFO));
+        hasBless = Bless.count(sourceBefore).isPresent();
         ImportRestarts restarts = new ImportRestarts(io, step, sourceBefore);
         // the first answers are slow on any network, and must not pass for distance
         for (int i = 0; i < DISTANCE_SAMPLES; i++) {
@@ -229,6 +234,9 @@ final class ImportStep implements Step {
             long moved = io.progress().movedKeys;
             unsent.addAll(migrate(io, clashes.same(), true));
             io.progress().movedKeys = moved;
+        } else if (!clashes.same().isEmpty()) {
+            // an import that was killed may have brought them without their marks
+            withMarks(io, clashes.same(), List::of);
         }
         if (isRepeated) {
             io.progress().movedKeys += clashes.same().size();
@@ -263,7 +271,7 @@ final class ImportStep implements Step {
         BatchSize size = tuning.size(context.throttle().pace());
         List<Batch> batches = batches(keys, size);
         long began = System.nanoTime();
-        List<NodeReply> replies = send(io, batches, size, replace);
+        List<NodeReply> replies = withMarks(io, keys, () -> send(io, batches, size, replace));
         long nanos = System.nanoTime() - began;
         for (int i = 0; i < batches.size(); i++) {
             if (i < replies.size() && replies.get(i).isOk()) {
@@ -279,6 +287,18 @@ final class ImportStep implements Step {
         }
         StepIo.refusal(replies).ifPresent(trouble -> recover(io, trouble));
         return unsent;
+    }
+
+    private List<NodeReply> withMarks(StepIo io, List<byte[]> keys, Supplier<List<NodeReply>> send) {
+        return hasBless
+                ? new BlessMarks(io, step.source(), step.database())
+                        .aroundKeys(
+                                keys,
+                                false,
+                                this::ownerOf,
+                                send,
+                                replies -> StepIo.refusal(replies).isEmpty())
+                : send.get();
     }
 
     /** Sends the batches in groups, between which the source serves its clients. Returns one reply for each batch that was sent. */

@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand;
@@ -56,7 +57,11 @@ final class MoveKeysStep implements Step {
                 .migrateTo(step.owner(), context.addressOf(step.source()))
                 .of(keys, strays.database(), size.timeoutMillis(), options);
         context.throttle().sent(keys.size(), System.nanoTime());
-        NodeReply reply = strays.ask(List.of(migrate)).getFirst();
+        Supplier<NodeReply> send = () -> strays.ask(List.of(migrate)).getFirst();
+        NodeReply reply = context.capabilities().hasBless(step.source())
+                ? new BlessMarks(io, context.addressOf(step.source()), strays.database())
+                        .aroundKeys(keys, true, key -> step.owner(), send, NodeReply::isOk)
+                : send.get();
         switch (MigrateCommand.Outcome.of(reply)) {
             case KEY_EXISTS -> replaceSame(io, strays, keys);
             case REFUSED -> throw new RefusedException(strays.keysStay(Reason.fromReply(reply)));

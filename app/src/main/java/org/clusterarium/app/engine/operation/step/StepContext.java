@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.operation.step;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -72,8 +74,8 @@ public final class StepContext {
 
     final TargetWatch targets;
 
-    /** Sources whose BLESS marks a step has doubted already: see {@link DefectWatch}. */
-    final Set<NodeId> withDoubtedMarks = new TreeSet<>();
+    /** What steps have said already: see {@link BlessMarks}. */
+    final Set<Reason> markDoubts = new HashSet<>();
 
     /** Brand-new nodes, which no node can have banned by CLUSTER FORGET. */
     final Set<NodeId> fresh = new TreeSet<>();
