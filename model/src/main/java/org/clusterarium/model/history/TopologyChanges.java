@@ -37,10 +37,10 @@ final class TopologyChanges {
         SlotSet moved = SlotSet.EMPTY;
         for (ClusterNode node : now.nodes()) {
             Optional<ClusterNode> former = both.formerMasterOf(node);
-            former.ifPresent(master ->
-                    changes.add(new Change.MasterReplaced(fromMicros, toMicros, node.address(), master.address())));
+            former.ifPresent(master -> changes.add(
+                    new Change.MasterReplaced(fromMicros, toMicros, node.lastingAddress(), master.lastingAddress())));
             if (before.node(node.id()).isEmpty() && !renames.containsValue(node.id())) {
-                changes.add(new Change.NodeAdded(fromMicros, toMicros, node.address()));
+                changes.add(new Change.NodeAdded(fromMicros, toMicros, node.lastingAddress()));
             }
             both.moveOf(node, fromMicros, toMicros).ifPresent(changes::add);
             SlotSet had = before.slotsOf(former.map(ClusterNode::id).orElse(node.id()));
@@ -49,7 +49,7 @@ final class TopologyChanges {
         // report removals only in a cluster: elsewhere, a server that is merely down is missing too
         before.nodes().stream()
                 .filter(node -> now.has(Capability.BUS) && now.node(node.id()).isEmpty())
-                .forEach(node -> changes.add(new Change.NodeRemoved(fromMicros, toMicros, node.address())));
+                .forEach(node -> changes.add(new Change.NodeRemoved(fromMicros, toMicros, node.lastingAddress())));
         if (!moved.isEmpty()) {
             changes.add(new Change.SlotsMoved(fromMicros, toMicros, moved));
         }
@@ -87,7 +87,7 @@ final class TopologyChanges {
                     && hasShard(master, before.topology().slotsOf(formerId), now)
                     && !isReplaced(master, status.keys(), now)) {
                 changes.add(new Change.ShardEmptied(
-                        before.timeMicros(), now.timeMicros(), master.address(), former.keys(), status.keys()));
+                        before.timeMicros(), now.timeMicros(), master.lastingAddress(), former.keys(), status.keys()));
             }
         }
         return changes;
@@ -169,7 +169,11 @@ final class TopologyChanges {
                 .flatMap(former -> master.filter(
                                 other -> !other.equals(former) && !other.slots().isEmpty())
                         .map(other -> new Change.ReplicaMoved(
-                                fromMicros, toMicros, node.address(), other.address(), former.address())));
+                                fromMicros,
+                                toMicros,
+                                node.lastingAddress(),
+                                other.lastingAddress(),
+                                former.lastingAddress())));
     }
 
     /** The master whose place a node has taken. A replica that was only detached from its master has taken none. */

@@ -73,7 +73,8 @@ final class Episode {
         now.sentinels().addresses().forEach(addresses::putIfAbsent);
         now.topology().nodes().stream()
                 .filter(node -> !node.address().host().isEmpty())
-                .forEach(node -> addresses.putIfAbsent(node.id(), node.address().withoutBus()));
+                .forEach(node ->
+                        addresses.putIfAbsent(node.id(), node.lastingAddress().withoutBus()));
     }
 
     boolean isOver(long nowMicros) {

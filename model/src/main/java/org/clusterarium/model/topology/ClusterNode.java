@@ -54,6 +54,11 @@ public record ClusterNode(
         return hostname.isEmpty() ? Optional.empty() : Optional.of(new NodeAddress(hostname, address.port(), 0));
     }
 
+    /** Its host name and port if it announces a name, and else its address. A name outlasts a change of the IP address. */
+    public NodeAddress lastingAddress() {
+        return namedAddress().orElse(address);
+    }
+
     public boolean has(NodeFlag flag) {
         return flags.contains(flag);
     }

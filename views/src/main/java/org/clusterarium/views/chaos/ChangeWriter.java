@@ -103,7 +103,7 @@ final class ChangeWriter {
                     .line(step.news().orElseThrow(), step.arrow().get());
         }
         NodeNames names = NodeNames.of(naming);
-        FindingWords words = new FindingWords(texts.locale(), names::of, MAX_LISTED);
+        FindingWords words = new FindingWords(texts.locale(), names, MAX_LISTED);
         return texts.get(
                 key,
                 names.of(step.node()),
@@ -142,7 +142,7 @@ final class ChangeWriter {
     Optional<MomentSentence> untold(Timeline timeline, long nowMicros) {
         return history(timeline).untold(nowMicros).map(suspicions -> {
             NodeNames names = NodeNames.of(timeline.snapshotAt(nowMicros));
-            String masters = new FindingWords(texts.locale(), names::of, MAX_LISTED).nodes(suspicions.masters());
+            String masters = new FindingWords(texts.locale(), names, MAX_LISTED).nodes(suspicions.masters());
             return new MomentSentence(
                     texts.get("moment.untold", masters, names.of(suspicions.subject())),
                     texts.get("moment.untold.next"));

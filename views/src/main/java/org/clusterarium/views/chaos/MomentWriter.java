@@ -180,7 +180,7 @@ public final class MomentWriter {
     }
 
     private String list(List<NodeId> nodes, NodeNames names) {
-        return new FindingWords(messages.locale(), names::of, MAX_LISTED).nodes(nodes);
+        return new FindingWords(messages.locale(), names, MAX_LISTED).nodes(nodes);
     }
 
     private String slots(SlotSet slots) {

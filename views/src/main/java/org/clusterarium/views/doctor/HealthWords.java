@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
@@ -25,6 +24,7 @@ import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.words.FindingSubjects;
 import org.clusterarium.views.words.FindingWords;
@@ -86,13 +86,13 @@ public final class HealthWords {
             return announced(verdict);
         }
         return found.isEmpty() && verdict.health().isFailoverUnproven()
-                ? findings(names::of).meaning(verdict.health())
+                ? findings(names).meaning(verdict.health())
                 : found;
     }
 
     /** Also counts the other masters that have lost keys, because each shard needs a rescue of its own. */
     private String describeUrgent(Finding urgent, HealthVerdict verdict, NodeNames names) {
-        String what = findings(names::of).what(urgent);
+        String what = findings(names).what(urgent);
         long losses = verdict.health().findings().stream()
                 .filter(ReplicationFinding.MasterLostKeys.class::isInstance)
                 .count();
@@ -130,7 +130,7 @@ public final class HealthWords {
         return findings(NodeId::shortForm).meaning(state);
     }
 
-    private FindingWords findings(Function<NodeId, String> names) {
+    private FindingWords findings(NodeNaming names) {
         return new FindingWords(texts.locale(), names, MAX_LISTED);
     }
 
@@ -153,7 +153,7 @@ public final class HealthWords {
     }
 
     private String describeWorstFindings(HealthVerdict verdict, NodeNames names) {
-        FindingWords words = findings(names::of);
+        FindingWords words = findings(names);
         // hide service findings while a master is silent: it also blocks the masters that migrate keys to it
         boolean hasSilentMaster =
                 verdict.health().findings().stream().anyMatch(MembershipFinding.MasterSilent.class::isInstance);

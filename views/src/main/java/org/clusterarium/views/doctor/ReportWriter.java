@@ -74,7 +74,7 @@ final class ReportWriter {
     DoctorReport write(Diagnosis diagnosis, HealthVerdict verdict, NodeNames names) {
         ClusterTopology merged = diagnosis.merged();
         int asked = diagnosis.observation().map(known -> known.views().size()).orElse(0);
-        FindingWords words = new FindingWords(texts.locale(), names::of, MAX_LISTED).withNodeCount(asked);
+        FindingWords words = new FindingWords(texts.locale(), names, MAX_LISTED).withNodeCount(asked);
 
         List<Card> cards = new ArrayList<>();
         words.describeGrouped(byUrgency(withoutRepetition(verdict.health().findings())))
@@ -103,7 +103,7 @@ final class ReportWriter {
                 areas.add(area(area, diagnosis, merged));
             }
         }
-        ReasonWords reasons = new ReasonWords(texts.locale(), names::of);
+        ReasonWords reasons = new ReasonWords(texts.locale(), names);
         return new DoctorReport(
                 verdict.health().state(),
                 texts.get(
@@ -129,7 +129,7 @@ final class ReportWriter {
                 .repair()
                 .filter(any -> !hasRepairPlan(diagnosis))
                 .flatMap(made -> made.fix().left().stream().findFirst())
-                .map(why -> texts.get("help.noPlan", new ReasonWords(texts.locale(), names::of).of(why)));
+                .map(why -> texts.get("help.noPlan", new ReasonWords(texts.locale(), names).of(why)));
     }
 
     /** Puts last copies first, because the repairs of other findings can delete their keys. The finding of the headline follows. */

@@ -32,6 +32,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.metrics.MetricsView;
 import org.clusterarium.views.page.PageView;
+import org.clusterarium.views.words.NodeNames;
 
 /** The page <i>History</i>: what happened in a period, a chart of any figure, and when memory will be full. */
 public final class HistoryView extends StackPane {
@@ -77,7 +78,7 @@ public final class HistoryView extends StackPane {
             HistoryViewModel viewModel, Navigation navigation, Supplier<MetricsView> lastMinute, Locale language) {
         this.viewModel = viewModel;
         this.lastMinute = lastMinute;
-        words = new HistoryWords(language, ZoneId.systemDefault());
+        words = new HistoryWords(language, ZoneId.systemDefault(), () -> NodeNames.of(viewModel.present()));
         setId("history");
         Parts.style(this, HistoryView.class, "History.css");
         periods = new PeriodBar(viewModel, words);

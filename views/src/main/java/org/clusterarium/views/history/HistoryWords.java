@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.history.Change;
@@ -23,6 +24,8 @@ import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
+import org.clusterarium.model.topology.ShortNames;
 import org.clusterarium.views.doctor.HealthWords;
 import org.clusterarium.views.words.IncidentWords;
 import org.clusterarium.views.words.Messages;
@@ -41,10 +44,17 @@ public final class HistoryWords {
     private final HealthWords health;
     private final IncidentWords incidents;
     private final ZoneId zone;
+    private final Supplier<NodeNaming> names;
     private final Map<String, DateTimeFormatter> formats = new HashMap<>();
 
     /** @param zone the time zone for displayed times */
     public HistoryWords(Locale language, ZoneId zone) {
+        this(language, zone, () -> NodeId::shortForm);
+    }
+
+    /** @param names of the nodes today, for the changes of the past */
+    public HistoryWords(Locale language, ZoneId zone, Supplier<NodeNaming> names) {
+        this.names = names;
         texts = Messages.of(HistoryWords.class, "History", language);
         quantities = new Quantities(language);
         health = new HealthWords(language, zone);
@@ -244,7 +254,7 @@ public final class HistoryWords {
 
     /** A change, with its time. */
     public String title(Change change) {
-        return text("change.title", second(change.timeMicros()), incidents.change(change));
+        return text("change.title", second(change.timeMicros()), incidents.change(change, names.get()));
     }
 
     private static String outcome(Incident incident) {
@@ -279,8 +289,7 @@ public final class HistoryWords {
 
     /** The memory forecast as two texts: the prediction and its basis. */
     public List<String> forecast(MemoryForecast forecast, ClusterTopology topology, long nowMicros) {
-        Function<NodeId, String> name = id ->
-                topology.node(id).map(node -> node.address().hostAndPort()).orElse(id.shortForm());
+        Function<NodeId, String> name = ShortNames.of(topology)::of;
         return switch (forecast) {
             case MemoryForecast.TooEarly early ->
                 List.of(text("forecast.early"), text("forecast.early.why", MemoryForecast.MIN_DAYS, early.days()));

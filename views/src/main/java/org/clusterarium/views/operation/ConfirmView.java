@@ -3,7 +3,6 @@ package org.clusterarium.views.operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -12,10 +11,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
-import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -78,7 +74,7 @@ public final class ConfirmView extends StackPane {
                 why.add(reason(texts.get("confirm.production", wanted.deployment())));
             }
             if (!wanted.dangers().isEmpty()) {
-                String first = new PlanWords(texts.locale(), names(wanted.plan()), this::nameAt)
+                String first = new PlanWords(texts.locale(), names(wanted.plan()))
                         .risk(wanted.dangers().getFirst());
                 why.add(reason(texts.get("confirm.dangerous", wanted.dangers().size(), first)));
             }
@@ -93,7 +89,7 @@ public final class ConfirmView extends StackPane {
 
     private void describe(Confirmation wanted) {
         Plan plan = wanted.plan();
-        OperationWords words = new OperationWords(texts, names(plan), this::nameAt);
+        OperationWords words = new OperationWords(texts, names(plan));
         title.setText(texts.get("confirm.title." + wanted.verb(), words.kind(plan), wanted.deployment()));
         // name the steps only for Apply: for an unfinished operation they do not tell what remains to do
         Parts.showText(
@@ -106,16 +102,8 @@ public final class ConfirmView extends StackPane {
                         : "");
     }
 
-    private String nameAt(NodeAddress address) {
-        NodeNames names = NodeNames.of(moment.snapshot().get());
-        return names.hasLabNames() ? names.ofAddress(address) : address.hostAndPort();
-    }
-
-    private Function<NodeId, String> names(Plan plan) {
-        LabNames labNames = new LabNames(moment.snapshot().get().hosts());
-        return id -> labNames.of(id)
-                .or(() -> plan.node(id).map(node -> node.address().hostAndPort()))
-                .orElseGet(id::shortForm);
+    private NodeNames names(Plan plan) {
+        return NodeNames.of(moment.snapshot().get()).after(plan);
     }
 
     private static Label reason(String text) {

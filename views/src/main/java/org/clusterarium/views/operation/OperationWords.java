@@ -3,7 +3,6 @@ package org.clusterarium.views.operation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -12,8 +11,8 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.words.Messages;
@@ -27,19 +26,15 @@ final class OperationWords {
 
     private final Messages messages;
     private final Quantities quantities;
-    private final Function<NodeId, String> names;
+    private final NodeNaming names;
     private final PlanWords plans;
 
     /** @param names what nodes are called */
-    OperationWords(Messages messages, Function<NodeId, String> names) {
-        this(messages, names, NodeAddress::hostAndPort);
-    }
+    OperationWords(Messages messages, NodeNaming names) {
 
-    /** @param addresses what Sentinels and their servers are called */
-    OperationWords(Messages messages, Function<NodeId, String> names, Function<NodeAddress, String> addresses) {
         this.messages = messages;
         this.names = names;
-        plans = new PlanWords(messages.locale(), names, addresses);
+        plans = new PlanWords(messages.locale(), names);
         quantities = new Quantities(messages.locale());
     }
 
@@ -52,11 +47,11 @@ final class OperationWords {
     }
 
     String name(NodeId node) {
-        return names.apply(node);
+        return names.of(node);
     }
 
     String names(List<NodeId> nodes) {
-        return nodes.stream().map(names).collect(Collectors.joining(", "));
+        return nodes.stream().map(names::of).collect(Collectors.joining(", "));
     }
 
     /** Why a step failed, with short names instead of the node ids in the servers' replies. */

@@ -92,7 +92,7 @@ public final class PlanStager {
             target.ifPresent(staged -> staged.stage(plan, survey, measures.isEmpty() ? planner : any -> plan));
         } catch (RefusedException impossible) {
             NodeNames names = NodeNames.of(moment.snapshot().get());
-            onProblem.accept(Optional.of(new PlanWords(texts.locale(), names::of).reason(impossible.reason())));
+            onProblem.accept(Optional.of(new PlanWords(texts.locale(), names).reason(impossible.reason())));
         }
     }
 }

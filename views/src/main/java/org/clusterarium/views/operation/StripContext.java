@@ -50,13 +50,13 @@ public record StripContext(
     }
 
     OperationWords words() {
-        return new OperationWords(messages, NodeNames.of(moment.snapshot().get())::of);
+        return new OperationWords(messages, NodeNames.of(moment.snapshot().get()));
     }
 
     /** Returns the texts for a plan. They name its new nodes by their address. */
     OperationWords words(Plan plan) {
         PlanStoryBuilder story = storyBuilder();
-        return new OperationWords(messages, story.names(plan), story.addresses(plan));
+        return new OperationWords(messages, story.names(plan));
     }
 
     PlanStoryBuilder storyBuilder() {

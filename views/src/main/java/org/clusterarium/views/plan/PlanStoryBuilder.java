@@ -18,9 +18,10 @@ import org.clusterarium.model.preview.PlanPreview.NodeChange;
 import org.clusterarium.model.preview.PlanPreview.NodeState;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
 import org.clusterarium.model.topology.ShardNumbering;
+import org.clusterarium.model.topology.ShortNames;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.plan.PlanStory.Figure;
 import org.clusterarium.views.plan.PlanStory.NodeLine;
@@ -51,27 +52,16 @@ public final class PlanStoryBuilder {
     }
 
     /** What nodes of a plan are called: as elsewhere in the window, newcomers by their address, those of a new cluster as they will be. */
-    public Function<NodeId, String> names(Plan plan) {
-        if (plan.kind() == PlanKind.CREATE) {
-            return id -> plan.node(id)
-                    .map(node -> NodeNames.of(node.host(), node.address()))
-                    .orElseGet(() -> names.of(id));
-        }
-        NodeNames later = names.after(plan);
-        return id -> later.isKnown(id)
-                ? later.of(id)
-                : plan.node(id).map(node -> names.at(node.address())).orElseGet(() -> names.of(id));
-    }
-
-    /** What the Sentinels and servers of a plan are called, by their addresses. Those outside a lab keep the whole address. */
-    public Function<NodeAddress, String> addresses(Plan plan) {
-        NodeNames later = names.after(plan);
-        return names.hasLabNames() ? later::ofAddress : NodeAddress::hostAndPort;
+    public NodeNaming names(Plan plan) {
+        return plan.kind() == PlanKind.CREATE
+                ? ShortNames.of(plan.nodes().stream().collect(Collectors.toMap(PlannedNode::id, PlannedNode::address)))
+                : names.after(plan);
     }
 
     public PlanStory build(Plan plan, PlanPreview preview) {
-        Function<NodeId, String> nameOf = names(plan);
-        PlanWords words = new PlanWords(language, nameOf, addresses(plan));
+        NodeNaming planNames = names(plan);
+        Function<NodeId, String> nameOf = planNames::of;
+        PlanWords words = new PlanWords(language, planNames);
         Map<NodeId, String> hosts = hosts(plan);
         ShardNumbering numbers = hosts.isEmpty() ? shards : shards.next(Projection.after(ClusterTopology.EMPTY, plan));
         List<NodeLine> all = preview.nodes().stream()

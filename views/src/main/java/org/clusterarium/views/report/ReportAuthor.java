@@ -41,7 +41,7 @@ public final class ReportAuthor {
         texts = Messages.of(ReportAuthor.class, "Report", language);
         words = new HistoryWords(language, zone);
         incidents = new IncidentWords(language, zone);
-        findings = FindingWords.ofAddresses(
+        findings = FindingWords.forTerminal(
                 facts.state().topology(), facts.state().sentinels().addresses(), language);
     }
 

@@ -85,8 +85,8 @@ public record Actor(
         return role.isTrouble() || note.isTrouble();
     }
 
-    /** The text inside its shape: the name that a lab has given it, otherwise its port. */
+    /** The text inside its shape: the name that a lab has given it, otherwise the number at the end of its name. */
     String mark() {
-        return name.contains(":") ? Integer.toString(address.port()) : name;
+        return name.matches("[A-Z]+[0-9]*|n[0-9]+") ? name : name.replaceFirst("^.*?([0-9]{1,5})$", "$1");
     }
 }

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -18,13 +17,13 @@ public final class CommandPaletteViewModel {
     private static final int MIN_STEM = 4;
 
     private final Supplier<List<WindowAction>> source;
-    private final Function<String, Optional<WindowAction>> actionForText;
+    private final Function<String, List<WindowAction>> actionForText;
     private final StringProperty filter = new SimpleStringProperty("");
     private final ReadOnlyObjectWrapper<List<WindowAction>> matches = new ReadOnlyObjectWrapper<>(List.of());
 
-    /** @param actionForText makes an action from the typed text itself; it is listed after all other actions */
+    /** @param actionForText finds what else the typed text can mean; that is listed after all other actions */
     public CommandPaletteViewModel(
-            Supplier<List<WindowAction>> source, Function<String, Optional<WindowAction>> actionForText) {
+            Supplier<List<WindowAction>> source, Function<String, List<WindowAction>> actionForText) {
         this.source = source;
         this.actionForText = actionForText;
         filter.subscribe(value -> update());

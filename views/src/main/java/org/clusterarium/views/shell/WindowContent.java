@@ -193,24 +193,12 @@ final class WindowContent extends StackPane {
     /** Opens the command palette. It is created on first use, below the drag ghost. */
     private void openPalette() {
         if (palette.isEmpty()) {
-            CommandPaletteView made =
-                    new CommandPaletteView(new CommandPaletteViewModel(registry::actions, this::showKey), messages);
+            CommandPaletteView made = new CommandPaletteView(
+                    new CommandPaletteViewModel(registry::actions, new Search(window, messages)::results), messages);
             getChildren().add(getChildren().indexOf(ghost), made);
             palette = Optional.of(made);
         }
         palette.get().open();
-    }
-
-    /** The palette action that opens the typed text as a key name; empty if keys cannot be read. */
-    private Optional<WindowAction> showKey(String name) {
-        Runnable show = () -> {
-            window.navigation().show("keysearch");
-            window.keys().chosen().open(name, 0);
-        };
-        return window.keys().chosen().isAvailable()
-                ? Optional.of(
-                        new WindowAction("key", messages.get("action.key", name), List.of(), Optional.empty(), show))
-                : Optional.empty();
     }
 
     ActionRegistry registry() {

@@ -12,7 +12,6 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.views.sentinel.OutlookWords;
@@ -62,7 +61,7 @@ final class ReplicationOutlook implements OutageForecaster {
         if (!dies && (damage == Damage.PAUSE || outlook.hindrance() == Obstacle.NONE)) {
             return Optional.empty();
         }
-        String verdict = words.verdict(outlook, names.hasLabNames() ? names::ofAddress : NodeAddress::hostAndPort);
+        String verdict = words.verdict(outlook, names::ofAddress);
         return Optional.of(new Line(
                 dies ? damage : Damage.PAUSE, texts.get("group.master", names.of(master.id()), name, verdict)));
     }

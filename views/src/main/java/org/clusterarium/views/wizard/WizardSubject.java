@@ -121,7 +121,7 @@ public record WizardSubject(
                 : picture()
                         .topology()
                         .node(id)
-                        .map(node -> names.at(node.address()))
+                        .map(node -> names.ofAddress(node.address()))
                         .orElseGet(() -> names.of(id));
     }
 

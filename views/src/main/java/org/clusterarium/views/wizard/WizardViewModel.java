@@ -365,7 +365,7 @@ public final class WizardViewModel {
     }
 
     private String reason(Throwable error) {
-        return new PlanWords(language, NodeNames.of(moment.snapshot().get())::of).reason(Reason.of(error));
+        return new PlanWords(language, NodeNames.of(moment.snapshot().get())).reason(Reason.of(error));
     }
 
     /** The wizard's introduction. Some wizards have a different text for deployments that are not clusters. */

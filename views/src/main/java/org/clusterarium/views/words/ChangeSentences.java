@@ -3,8 +3,8 @@ package org.clusterarium.views.words;
 import java.util.stream.Collectors;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.plan.Plan.PlanKind;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
 
 /** Says what has changed in a deployment, without the time. */
 final class ChangeSentences {
@@ -14,35 +14,35 @@ final class ChangeSentences {
         this.texts = texts;
     }
 
-    String sentence(Change change) {
+    String sentence(Change change, NodeNaming names) {
         return switch (change) {
             case Change.Operated c ->
                 texts.get(c.isDone() ? "own.done" : "own.open", operation(c.kind(), c.setting(), c.slots()));
             case Change.MasterReplaced c ->
-                texts.get(
-                        "change.master", c.successor().hostAndPort(), c.former().hostAndPort());
+                texts.get("change.master", names.ofAddress(c.successor()), names.ofAddress(c.former()));
             case Change.ReplicaMoved c ->
                 texts.get(
                         "change.replica",
-                        c.replica().hostAndPort(),
-                        c.master().hostAndPort(),
-                        c.former().hostAndPort());
-            case Change.NodeAdded c -> texts.get("change.added", c.node().hostAndPort());
-            case Change.NodeRemoved c -> texts.get("change.removed", c.node().hostAndPort());
+                        names.ofAddress(c.replica()),
+                        names.ofAddress(c.master()),
+                        names.ofAddress(c.former()));
+            case Change.NodeAdded c -> texts.get("change.added", names.ofAddress(c.node()));
+            case Change.NodeRemoved c -> texts.get("change.removed", names.ofAddress(c.node()));
             case Change.NodesReturned c ->
                 texts.get(
                         "change.returned",
-                        c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")),
+                        c.nodes().stream().map(names::ofAddress).collect(Collectors.joining(", ")),
                         c.nodes().size());
             case Change.NodesSilent c ->
                 texts.get(
                         "change.silent",
-                        c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
+                        c.nodes().stream().map(names::ofAddress).collect(Collectors.joining(", ")));
             case Change.NodesMissing c ->
                 texts.get(
                         "change.missing",
-                        c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
-            case Change.ShardEmptied c -> texts.get("change.emptied", c.master().hostAndPort(), c.keys(), c.keysLeft());
+                        c.nodes().stream().map(names::ofAddress).collect(Collectors.joining(", ")));
+            case Change.ShardEmptied c ->
+                texts.get("change.emptied", names.ofAddress(c.master()), c.keys(), c.keysLeft());
             case Change.SlotsMoved c -> texts.get("change.slots", c.slots().size());
         };
     }

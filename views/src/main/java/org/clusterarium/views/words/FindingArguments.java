@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
@@ -20,6 +19,7 @@ import org.clusterarium.model.text.Records;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
 import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -30,11 +30,11 @@ final class FindingArguments {
 
     private final Messages texts;
     private final Quantities quantities;
-    private final Function<NodeId, String> names;
+    private final NodeNaming names;
     private final int maxListed;
     private final int allNodes;
 
-    FindingArguments(Messages texts, Locale language, Function<NodeId, String> names, int maxListed, int allNodes) {
+    FindingArguments(Messages texts, Locale language, NodeNaming names, int maxListed, int allNodes) {
         this.texts = texts;
         this.quantities = new Quantities(language);
         this.names = names;
@@ -64,7 +64,7 @@ final class FindingArguments {
                     when list.stream().allMatch(NodeId.class::isInstance) ->
                         nodes(list.stream().map(NodeId.class::cast).toList());
                     case SlotSet set -> slots(set);
-                    case NodeAddress address -> address.hostAndPort();
+                    case NodeAddress address -> names.ofAddress(address);
                     case Boolean isSo -> isSo ? 1 : 0;
                     default -> field;
                 })
@@ -213,11 +213,9 @@ final class FindingArguments {
 
     /** The start of a {@code redis-cli} command line for one server. */
     private String cliCommand(NodeId server) {
-        String name = names.apply(server);
-        int colon = name.lastIndexOf(':');
-        return colon < 0
-                ? "redis-cli"
-                : "redis-cli -h " + name.substring(0, colon) + " -p " + name.substring(colon + 1);
+        return names.addressOf(server)
+                .map(address -> "redis-cli -h " + address.host() + " -p " + address.port())
+                .orElse("redis-cli");
     }
 
     private static Object[] of(Object... arguments) {
@@ -269,7 +267,7 @@ final class FindingArguments {
     }
 
     private String node(NodeId id) {
-        return names.apply(id);
+        return names.of(id);
     }
 
     String nodes(List<NodeId> ids) {

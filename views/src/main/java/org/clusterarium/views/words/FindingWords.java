@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.ConfigurationFinding;
@@ -20,17 +19,18 @@ import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.text.WireNames;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
+import org.clusterarium.model.topology.ShortNames;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Formats the findings of a check for the window and the command line: the problem, why it matters, and the remedy. Needs no UI toolkit. */
 public final class FindingWords {
     private final Messages texts;
     private final FindingArguments facts;
-    private final Function<NodeId, String> names;
+    private final NodeNaming names;
     private final int maxListed;
     private final int allNodes;
 
@@ -38,11 +38,11 @@ public final class FindingWords {
      * @param names returns a node's display name
      * @param maxListed the maximum number of nodes or slot ranges to list; the rest is only counted; at least 1
      */
-    public FindingWords(Locale language, Function<NodeId, String> names, int maxListed) {
+    public FindingWords(Locale language, NodeNaming names, int maxListed) {
         this(language, names, maxListed, 0);
     }
 
-    private FindingWords(Locale language, Function<NodeId, String> names, int maxListed, int allNodes) {
+    private FindingWords(Locale language, NodeNaming names, int maxListed, int allNodes) {
         this.texts = Messages.of(FindingWords.class, "Finding", language);
         this.facts = new FindingArguments(texts, language, names, maxListed, allNodes);
         this.names = names;
@@ -55,24 +55,18 @@ public final class FindingWords {
         return new FindingWords(texts.locale(), names, maxListed, nodes);
     }
 
-    /** A formatter for a terminal: names nodes by their addresses, and truncates no list. */
-    public static FindingWords ofAddresses(ClusterTopology topology, Locale language) {
-        return ofAddresses(topology, Map.of(), language);
+    /** A formatter for a terminal: it truncates no list. */
+    public static FindingWords forTerminal(ClusterTopology topology, Locale language) {
+        return forTerminal(topology, Map.of(), language);
     }
 
     /**
-     * A formatter for a terminal that also names non-members by their addresses.
+     * A formatter for a terminal that also names non-members.
      *
      * @param others the addresses of non-members, such as Sentinels
      */
-    public static FindingWords ofAddresses(ClusterTopology topology, Map<NodeId, NodeAddress> others, Locale language) {
-        return new FindingWords(
-                language,
-                id -> topology.node(id)
-                        .map(ClusterNode::name)
-                        .or(() -> Optional.ofNullable(others.get(id)).map(NodeAddress::hostAndPort))
-                        .orElseGet(id::shortForm),
-                Integer.MAX_VALUE);
+    public static FindingWords forTerminal(ClusterTopology topology, Map<NodeId, NodeAddress> others, Locale language) {
+        return new FindingWords(language, ShortNames.of(topology, others), Integer.MAX_VALUE);
     }
 
     /** Describes the problem in one sentence without a full stop. */
@@ -95,7 +89,7 @@ public final class FindingWords {
                     default -> FindingSubjects.nodes(finding).stream();
                 })
                 .distinct()
-                .sorted(Comparator.comparing(names))
+                .sorted(Comparator.comparing(names::of))
                 .toList();
         int last = Math.max(0, named.size() - 1);
         return Optional.of(key)

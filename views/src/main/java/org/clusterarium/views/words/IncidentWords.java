@@ -19,10 +19,11 @@ import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
+import org.clusterarium.model.topology.ShortNames;
 
-/** The report of an incident in one language. Servers are named by their addresses, because they may be gone when it is read. */
+/** The report of an incident in one language. Servers get the names that they had then, because they may be gone when it is read. */
 public final class IncidentWords {
     /** A cluster is down for at most this long between the FAIL of a master and the takeover. */
     private static final long ELECTION_MICROS = 5_000_000;
@@ -284,8 +285,8 @@ public final class IncidentWords {
     }
 
     /** A change as a sentence. It names the period in which the change happened, unless that is only seconds long. */
-    public String change(Change change) {
-        String what = changes.sentence(change);
+    public String change(Change change, NodeNaming names) {
+        String what = changes.sentence(change, names);
         boolean isExact =
                 change instanceof Change.Operated || change.toMicros() - change.fromMicros() <= Tolerances.EXACT_MICROS;
         return isExact
@@ -375,36 +376,34 @@ public final class IncidentWords {
         return quantities.duration(micros / MICROS_PER_MILLI);
     }
 
-    private static Function<NodeId, String> names(Incident incident) {
-        return id -> Optional.ofNullable(incident.addresses().get(id))
-                .map(NodeAddress::hostAndPort)
-                .orElseGet(id::shortForm);
+    private static NodeNaming names(Incident incident) {
+        return ShortNames.of(incident.addresses());
     }
 
     private String sentence(Incident incident, IncidentFact fact) {
-        Function<NodeId, String> name = names(incident);
+        NodeNaming name = names(incident);
         return switch (fact) {
             case IncidentFact.MasterFailed f
             when incident.hangMicros(f).isPresent() ->
                 texts.get(
                         "masterHung",
-                        name.apply(f.master()),
+                        name.of(f.master()),
                         duration(incident.hangMicros(f).orElseThrow()),
                         time(f.timeMicros()));
             case IncidentFact.MasterFailed f ->
-                texts.get(incident.provesFailure(f) ? "masterFailed" : "masterSilent", name.apply(f.master()));
-            case IncidentFact.ReplicaFailed f -> texts.get("replicaFailed", name.apply(f.replica()));
-            case IncidentFact.CutOff f -> texts.get("cutOff", name.apply(f.node()));
+                texts.get(incident.provesFailure(f) ? "masterFailed" : "masterSilent", name.of(f.master()));
+            case IncidentFact.ReplicaFailed f -> texts.get("replicaFailed", name.of(f.replica()));
+            case IncidentFact.CutOff f -> texts.get("cutOff", name.of(f.node()));
             case IncidentFact.HostDown f -> texts.get("hostDown" + tense(incident, f), f.host());
             case IncidentFact.HostCutOff f ->
                 texts.get((f.isInCluster() ? "cutOffCluster" : "cutOffHosts") + tense(incident, f), f.host());
             case IncidentFact.Imprecise f ->
                 texts.get("imprecise", timeNear(f, f.earliestMicros()), timeNear(f, f.latestMicros()));
-            case IncidentFact.TookOver f -> texts.get("tookOver", name.apply(f.replica()));
-            case IncidentFact.KeysLost f -> texts.get("keysLost", name.apply(f.master()), f.keys(), f.formerKeys());
+            case IncidentFact.TookOver f -> texts.get("tookOver", name.of(f.replica()));
+            case IncidentFact.KeysLost f -> texts.get("keysLost", name.of(f.master()), f.keys(), f.formerKeys());
             case IncidentFact.LossAnswer f -> lossAnswer(f, name);
-            case IncidentFact.Restarted f -> texts.get("restarted", name.apply(f.master()));
-            case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
+            case IncidentFact.Restarted f -> texts.get("restarted", name.of(f.master()));
+            case IncidentFact.Returned f -> texts.get("returned", name.of(f.node()));
             case IncidentFact.OwnChange f ->
                 texts.get(
                         isLongBefore(f, incident) ? "own.earlier" : "own.began",
@@ -417,9 +416,9 @@ public final class IncidentWords {
             case IncidentFact.NotWatched f -> texts.get("notWatched");
             case IncidentFact.WritesRefused f ->
                 span(f.slots() == 0 ? "writes" : "slots", incident, whole(f, incident), quantities.count(f.slots()));
-            case IncidentFact.WithoutReplica f -> span("alone", incident, f, name.apply(f.master()));
-            case IncidentFact.SentinelSilent f -> span("sentinel", incident, f, name.apply(f.sentinel()));
-            case IncidentFact.LoginRefused f -> span("login", incident, f, name.apply(f.node()));
+            case IncidentFact.WithoutReplica f -> span("alone", incident, f, name.of(f.master()));
+            case IncidentFact.SentinelSilent f -> span("sentinel", incident, f, name.of(f.sentinel()));
+            case IncidentFact.LoginRefused f -> span("login", incident, f, name.of(f.node()));
             case IncidentFact.ClusterDown f -> span("clusterDown", incident, f, "");
             case IncidentFact.NoAnswer f -> span("noAnswer", incident, f, "");
             case IncidentFact.NewFinding f ->
@@ -431,25 +430,25 @@ public final class IncidentWords {
         return duration(Math.max(0, incident.startMicros() - fact.timeMicros()));
     }
 
-    private String lossAnswer(IncidentFact.LossAnswer answer, Function<NodeId, String> name) {
+    private String lossAnswer(IncidentFact.LossAnswer answer, NodeNaming name) {
         return switch (answer) {
             case IncidentFact.NoWritesLost f ->
                 f.master()
-                        .map(master -> texts.get("loss.none.of", name.apply(master)))
+                        .map(master -> texts.get("loss.none.of", name.of(master)))
                         .orElseGet(() -> texts.get("loss.none"));
             // the end is rounded up, so that the period has all lost writes
             case IncidentFact.WritesLost f ->
                 texts.get(
                         f.afterMicros().isPresent() ? "loss.certain" : "loss.certain.before",
                         f.writes(),
-                        name.apply(f.master()),
+                        name.of(f.master()),
                         timeNear(f, f.afterMicros().orElse(f.timeMicros())),
                         timeNear(f, f.beforeMicros() + MICROS_PER_SECOND - 1));
             case IncidentFact.WritesMayBeLost f ->
                 texts.get(
                         "loss.possible" + (f.master().isPresent() ? ".of" : "")
                                 + (f.afterMicros().isPresent() ? ".after" : ""),
-                        f.master().map(name).orElse(""),
+                        f.master().map(name::of).orElse(""),
                         timeNear(f, f.afterMicros().orElse(f.timeMicros())));
         };
     }

@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,33 +22,28 @@ import org.clusterarium.model.preview.RiskCheck;
 import org.clusterarium.model.preview.SettingEffect;
 import org.clusterarium.model.text.Records;
 import org.clusterarium.model.text.WireNames;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
+import org.clusterarium.model.topology.ShortNames;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Steps and risks of plans in words, for all places that show a plan: wizard, staged plan, operation under way. Needs no toolkit. */
 public final class PlanWords {
 
-    /** Only labs have names for addresses, and they use IPv4. */
-    private static final Pattern HOST_AND_PORT = Pattern.compile("([0-9.]+):([0-9]{1,5})");
+    private static final Pattern HOST_AND_PORT = Pattern.compile("([0-9A-Za-z.-]+):([0-9]{1,5})");
 
     private final Messages texts;
     private final Quantities quantities;
-    private final Function<NodeId, String> names;
-    private final Function<NodeAddress, String> addresses;
+    private final NodeNaming names;
+
     private final ReasonWords reasons;
     private final FindingWords findings;
 
     /** @param names returns a node's display name */
-    public PlanWords(Locale language, Function<NodeId, String> names) {
-        this(language, names, NodeAddress::hostAndPort);
-    }
+    public PlanWords(Locale language, NodeNaming names) {
 
-    /** @param addresses returns the display name of a Sentinel or server, which the steps of Sentinels know only by its address */
-    public PlanWords(Locale language, Function<NodeId, String> names, Function<NodeAddress, String> addresses) {
-        this.addresses = addresses;
         this.texts = Messages.of(PlanWords.class, "Plan", language);
         this.quantities = new Quantities(language);
         this.names = names;
@@ -57,10 +51,9 @@ public final class PlanWords {
         this.findings = new FindingWords(language, names, ReasonWords.MAX_RANGES);
     }
 
-    /** A formatter for a terminal, which names nodes by their addresses. */
-    public static PlanWords ofAddresses(ClusterTopology topology, Locale language) {
-        return new PlanWords(
-                language, id -> topology.node(id).map(ClusterNode::name).orElseGet(id::shortForm));
+    /** A formatter for a terminal. */
+    public static PlanWords forTerminal(ClusterTopology topology, Locale language) {
+        return new PlanWords(language, ShortNames.of(topology));
     }
 
     /** What the preview has examined, and what it could not examine, in one or two sentences. */
@@ -93,7 +86,7 @@ public final class PlanWords {
         boolean isHiddenByRounding = reason.cause() == MoveReason.Cause.ABOVE_SHARE && has == share;
         return texts.get(
                 isHiddenByRounding ? "why.slightlyAbove" : "why." + reason.cause() + measure,
-                names.apply(reason.source()),
+                names.of(reason.source()),
                 Integer.toString(reason.slot()),
                 reason.percent(),
                 has,
@@ -136,7 +129,7 @@ public final class PlanWords {
             case PlanStep.Forget(var node, var by) -> of(node, by.size());
             case PlanStep.ImportKeys keys -> of(source(keys));
             case PlanStep.DropCopies copies -> of(copies.node());
-            case SentinelStep.Restart restart -> of(restart.name(), addresses.apply(restart.sentinel()));
+            case SentinelStep.Restart restart -> of(restart.name(), names.ofAddress(restart.sentinel()));
             case SentinelStep.Prefer prefer ->
                 of(
                         prefer.name(),
@@ -147,7 +140,7 @@ public final class PlanWords {
                 of(Records.parts(step).stream()
                         .sorted(Comparator.comparing(part -> !(part instanceof SlotSet)))
                         .map(part -> step instanceof SentinelStep && part instanceof NodeAddress at
-                                ? addresses.apply(at)
+                                ? names.ofAddress(at)
                                 : part)
                         .toArray());
         };
@@ -161,7 +154,7 @@ public final class PlanWords {
     private String nameAt(String hostAndPort) {
         Matcher parts = HOST_AND_PORT.matcher(hostAndPort);
         return parts.matches()
-                ? addresses.apply(new NodeAddress(parts.group(1), Integer.parseInt(parts.group(2)), 0))
+                ? names.ofAddress(new NodeAddress(parts.group(1), Integer.parseInt(parts.group(2)), 0))
                 : hostAndPort;
     }
 
@@ -207,7 +200,7 @@ public final class PlanWords {
             case Risk.EarlierSuccessor(var successor, var replica) -> of(successor, replica);
             case Risk.NoHandover(var master, var replica) -> of(master, replica);
             case Risk.SuccessorRefuses(var replica, var refusesWrites) ->
-                new Object[] {names.apply(replica), refusesWrites ? 1 : 0};
+                new Object[] {names.of(replica), refusesWrites ? 1 : 0};
             case Risk.SuccessorLacksUsers(var replica, var master, var users) -> of(replica, master, users);
             case Risk.FollowerLockedOut(var node, var successor) -> of(node, successor);
             case Risk.TargetLacksUsers(var target, var source, var users) -> of(target, source, users);
@@ -219,7 +212,7 @@ public final class PlanWords {
                 of(replica, newer, quantities.bytes(bytes));
             case Risk.SentinelsUninformed(var old, var replica) -> of(old, replica);
             case Risk.CutOffSuccessor(var replica, var master, var seconds) ->
-                new Object[] {names.apply(replica), names.apply(master), seconds};
+                new Object[] {names.of(replica), names.of(master), seconds};
             case Risk.EmptySuccessor(var replica, var master) -> of(replica, master);
             case Risk.BusUnprotected(var nodes, var newVersion) ->
                 of(newVersion, nodes.stream().map(names::apply).collect(Collectors.joining(", ")));
@@ -233,7 +226,7 @@ public final class PlanWords {
             case Risk.UncountedKeysDropped(var node, var master) -> of(node, master);
             case Risk.OwnWritesDropped(var node, var master) -> of(node, master);
             case Risk.KeysDropped(var node, var master, var keys, var theirs) -> of(node, master, keys, theirs);
-            case Risk.WritesStop(var master, var wanted, var passes) -> new Object[] {names.apply(master), wanted};
+            case Risk.WritesStop(var master, var wanted, var passes) -> new Object[] {names.of(master), wanted};
             case Risk.Setting(var effect, var option, var nodes) -> of(option, nodes);
             case Risk.Uncovered(var slots) -> of(slots);
             case Risk.FewMasters(var masters) -> new Object[] {masters};

@@ -2,11 +2,11 @@ package org.clusterarium.views.words;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -17,10 +17,10 @@ public final class ReasonWords {
 
     private final Messages texts;
     private final Quantities quantities;
-    private final Function<NodeId, String> names;
+    private final NodeNaming names;
 
     /** @param names returns a node's display name */
-    public ReasonWords(Locale language, Function<NodeId, String> names) {
+    public ReasonWords(Locale language, NodeNaming names) {
         this.texts = Messages.of(ReasonWords.class, "Reason", language);
         this.quantities = new Quantities(language);
         this.names = names;
@@ -61,8 +61,8 @@ public final class ReasonWords {
         Object[] words = new Object[facts.length];
         for (int i = 0; i < facts.length; i++) {
             words[i] = switch (facts[i]) {
-                case NodeId id -> names.apply(id);
-                case NodeAddress address -> address.hostAndPort();
+                case NodeId id -> names.of(id);
+                case NodeAddress address -> names.ofAddress(address);
                 case SlotSet slots -> slots(slots);
                 case Integer number -> quantities.count(number);
                 case Long number -> quantities.count(number);
@@ -75,7 +75,7 @@ public final class ReasonWords {
                             .collect(Collectors.joining(texts.get("between")));
                 case List<?> nodes ->
                     nodes.stream()
-                            .map(node -> node instanceof NodeId id ? names.apply(id) : node.toString())
+                            .map(node -> node instanceof NodeId id ? names.of(id) : node.toString())
                             .collect(Collectors.joining(", "));
                 default -> facts[i].toString();
             };

@@ -105,7 +105,7 @@ class ChaosViewModelTest {
                 .containsExactly(
                         tuple(
                                 "0.00 s",
-                                "10.0.0.1:26379, 10.0.0.2:26379: agreed that master 10.0.0.1:6379 is down (ODOWN, quorum 2/2)"),
+                                "10.0.0.1:26379, 10.0.0.2:26379: agreed that master 10.0.0.1 is down (ODOWN, quorum 2/2)"),
                         tuple("1.00 s", "10.0.0.1:26379 voted for 10.0.0.2:26379 in epoch 7"));
     }
 
@@ -132,10 +132,10 @@ class ChaosViewModelTest {
         moment.seek(SampleDeployment.KILL - 1);
         assertThat(chaos.report().get().story()).isEmpty();
         moment.seek(SampleDeployment.FAIL);
-        assertThat(sentences()).contains("host02 killed", "FAIL: 02:6381, 02:6382 (2 masters agree, 2 needed)");
+        assertThat(sentences()).contains("host02 killed", "FAIL: host02:6381, host02:6382 (2 masters agree, 2 needed)");
         assertThat(sentences()).noneMatch(text -> text.contains("promoted"));
         moment.seek(SampleDeployment.COVERED);
-        assertThat(sentences()).contains("01:6382 promoted: 2 votes, 2 needed", "All 16,384 slots answer again");
+        assertThat(sentences()).contains("host01:6382 promoted: 2 votes, 2 needed", "All 16,384 slots answer again");
     }
 
     @Test
@@ -215,7 +215,7 @@ class ChaosViewModelTest {
         DeploymentSnapshot snapshot = sample.timeline().snapshotAt(SampleDeployment.BOOT - 1);
         String text = formatter.asText(story, formatter.sentences(Optional.of(story), snapshot), snapshot);
 
-        assertThat(text).startsWith("    0.00 s  host02").contains("5.87 s", "01:6382", "16,384", "5461–10922");
+        assertThat(text).startsWith("    0.00 s  host02").contains("5.87 s", "host01:6382", "16,384", "5461–10922");
     }
 
     private List<String> sentences() {

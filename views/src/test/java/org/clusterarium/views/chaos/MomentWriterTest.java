@@ -31,13 +31,13 @@ class MomentWriterTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
              -1      | All slots are served.
-              1000   | 02:6381 does not answer. The other masters wait for the node timeout.
-              5100   | 01:6381 gets no answer from 02:6381 (PFAIL). 2 of 3 masters must agree that it has failed.
-              5440   | 2 of 3 masters agree that 02:6381 has failed. 01:6382 requests votes in 0.4 s.
-              5845   | 01:6382 requests votes. It needs 2. It waits for the votes of 01:6381 and 03:6381.
-              5860   | 01:6382 has 1 vote. It needs 2. It waits for the vote of 03:6381.
-              9000   | 01:6382 is the master in place of 02:6381. All slots are served. When 02:6381 returns, it becomes a replica.
-             14400   | 02:6381 is not in sync with 01:6382.
+              1000   | host02:6381 does not answer. The other masters wait for the node timeout.
+              5100   | host01:6381 gets no answer from host02:6381 (PFAIL). 2 of 3 masters must agree that it has failed.
+              5440   | 2 of 3 masters agree that host02:6381 has failed. host01:6382 requests votes in 0.4 s.
+              5845   | host01:6382 requests votes. It needs 2. It waits for the votes of host01:6381 and host03:6381.
+              5860   | host01:6382 has 1 vote. It needs 2. It waits for the vote of host03:6381.
+              9000   | host01:6382 is the master in place of host02:6381. All slots are served. When host02:6381 returns, it becomes a replica.
+             14400   | host02:6381 is not in sync with host01:6382.
              19000   | All slots are served.
             """)
     void theSentenceFollowsTheFailover(long millisAfterTheFault, String sentence) {
@@ -107,7 +107,7 @@ class MomentWriterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1500,01:6382", "100,03:6382"})
+    @CsvSource({"1500,host01:6382", "100,host03:6382"})
     void ofTwoWaitingReplicasTheOneWithTheEarlierTimerIsNamed(long delayMillis, String first) {
         Timeline failover = new SampleDeployment(SampleDeployment.END).timeline();
         long now = SampleDeployment.KILL + 5_440_000;
@@ -185,7 +185,7 @@ class MomentWriterTest {
         failover.events(0, now).forEach(past::append);
 
         assertThat(writer.write(past, now).next())
-                .startsWith(warns ? "Before you start 02:6381" : "When 02:6381 returns");
+                .startsWith(warns ? "Before you start host02:6381" : "When host02:6381 returns");
     }
 
     private static ClusterNode withSignOfMove(ClusterNode node, String sign) {

@@ -243,7 +243,7 @@ class DoctorViewModelTest {
 
         port.showing(Damage.without(HOST03_6382));
         doctor.examine();
-        assertThat(report().cards()).extracting(DoctorReport.Card::what).contains("03:6382 could not be asked");
+        assertThat(report().cards()).extracting(DoctorReport.Card::what).contains("host03:6382 could not be asked");
     }
 
     private ClusterSurvey whole() {

@@ -94,7 +94,7 @@ class HealthViewModelTest {
         assertThat(state())
                 .as("the other nodes have not noticed yet, but clients have")
                 .isEqualTo(HealthState.OUTAGE);
-        assertThat(reason()).contains("02:6381", "down");
+        assertThat(reason()).contains("host02:6381", "down");
 
         watch(SampleDeployment.COVERED + 2_000_000);
         assertThat(state()).isEqualTo(HealthState.AT_RISK);
@@ -378,7 +378,7 @@ class HealthViewModelTest {
         watch(SampleDeployment.KILL);
 
         assertThat(state()).isEqualTo(HealthState.OUTAGE);
-        assertThat(reason()).contains("02:6381", "down");
+        assertThat(reason()).contains("host02:6381", "down");
 
         moment.seek(SampleDeployment.KILL - 1);
         health.pulse(FRAME);

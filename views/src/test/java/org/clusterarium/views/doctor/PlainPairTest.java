@@ -115,7 +115,7 @@ class PlainPairTest {
 
     @Test
     void storyHeadlineAndPictureNameASplitBrain() {
-        String sentence = "Split brain: 10.0.0.1:6379 and 10.0.0.2:6379 both accept writes";
+        String sentence = "Split brain: 10.0.0.1 and 10.0.0.2 both accept writes";
         DeploymentSnapshot split = at(4, MASTER, PROMOTED);
         List<String> story = story(at(1, MASTER, REPLICA), at(2, MASTER, PROMOTED), at(3, MASTER, PROMOTED), split);
         HealthVerdict standing = new HealthVerdict(
@@ -195,8 +195,7 @@ class PlainPairTest {
     void aServerThatIsGoneKeepsItsNameInTheStory() {
         assertThat(story(at(1, MASTER, REPLICA), at(2, MASTER, PROMOTED), at(3, MASTER)))
                 .singleElement()
-                .asString()
-                .contains("10.0.0.2:6379");
+                .isEqualTo("10.0.0.2 has replaced 10.0.0.1");
     }
 
     @Test

@@ -44,7 +44,7 @@ class ReportWriterTest {
         assertThat(cards.getFirst().action()).contains(new FindingAction.Command(REPLICA, "BGSAVE", ""));
         assertThat(cards.subList(1, 3)).allSatisfy(card -> {
             assertThat(card.action()).isEmpty();
-            assertThat(card.help()).startsWith("First save the keys of 01:6382");
+            assertThat(card.help()).startsWith("First save the keys of host01:6382");
         });
     }
 

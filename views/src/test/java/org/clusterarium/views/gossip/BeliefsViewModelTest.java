@@ -44,7 +44,7 @@ class BeliefsViewModelTest {
         NodeNames names = NodeNames.of(moment.snapshot().get());
         assertThat(words.cell(beliefs.matrix(), beliefs.activeCell().orElseThrow(), names))
                 .isEqualTo(
-                        "01:6381 about 02:6381: PFAIL, master, epoch 3, 5,462 slots. There is no bus link between them."
+                        "host01:6381 about host02:6381: PFAIL, master, epoch 3, 5,462 slots. There is no bus link between them."
                                 + " Most other nodes say: ok, master, epoch 3, 5,462 slots.");
         beliefs.select();
         assertThat(selection.node().get()).hasValue(SampleDeployment.HOST02_6381);

@@ -50,7 +50,7 @@ class InspectorViewModelTest {
 
         moment.seek(SampleDeployment.KILL - 1);
         assertThat(value("Role")).isEqualTo("replica");
-        assertThat(value("Master")).isEqualTo("02:6381");
+        assertThat(value("Master")).isEqualTo("host02:6381");
         moment.seek(SampleDeployment.PROMOTION);
         assertThat(value("Role")).isEqualTo("master");
         assertThat(value("Slots")).isEqualTo("5,462 slots: 5461-10922");
@@ -64,7 +64,7 @@ class InspectorViewModelTest {
         selection.slots().set(SlotSet.of(new SlotRange(5_400, 5_470)));
 
         assertThat(inspector.slot().get().orElseThrow().asText())
-                .isEqualTo("71 slots selected\nRanges: 5400-5470\nOwners: 01:6381 (61), 02:6381 (10)\n");
+                .isEqualTo("71 slots selected\nRanges: 5400-5470\nOwners: host01:6381 (61), host02:6381 (10)\n");
     }
 
     @Test
@@ -86,7 +86,7 @@ class InspectorViewModelTest {
 
         selection.node().set(Optional.of(SampleDeployment.HOST03_6381));
 
-        assertThat(value("Open slot")).isEqualTo("5,000 slots are coming from 01:6381");
+        assertThat(value("Open slot")).isEqualTo("5,000 slots are coming from host01:6381");
     }
 
     @Test
@@ -102,8 +102,9 @@ class InspectorViewModelTest {
         moment.deployment().set(Optional.of(sample));
         selection.node().set(Optional.of(SampleDeployment.HOST01_6381));
 
-        assertThat(value("Its bus links")).isEqualTo("2 made, 1 accepted; none to 01:6382, 02:6382, 03:6382");
-        assertThat(value("Unsent on the bus")).isEqualTo("4.2 KiB, most of it for 03:6381");
+        assertThat(value("Its bus links"))
+                .isEqualTo("2 made, 1 accepted; none to host01:6382, host02:6382, host03:6382");
+        assertThat(value("Unsent on the bus")).isEqualTo("4.2 KiB, most of it for host03:6381");
         moment.seek(SampleDeployment.START);
         assertThat(inspector.node().get().orElseThrow().fields())
                 .extracting(InspectorViewModel.Field::label)
@@ -137,7 +138,7 @@ class InspectorViewModelTest {
 
         String text = inspector.slot().get().orElseThrow().asText();
 
-        assertThat(text).isEqualTo("Slot 5600\nOwner: 02:6381\nState: does not answer\n");
+        assertThat(text).isEqualTo("Slot 5600\nOwner: host02:6381\nState: does not answer\n");
     }
 
     @Test

@@ -120,7 +120,7 @@ class LiveSceneTest {
 
         assertThat(told(scene, HOST02_6381)).isEqualTo("master, off");
         assertThat(scene.actor(HOST02_6381).orElseThrow().timer()).isEmpty();
-        assertThat(told(scene, HOST03_6381)).isEqualTo("master, waits for 02:6381");
+        assertThat(told(scene, HOST03_6381)).isEqualTo("master, waits for host02:6381");
         assertThat(scene.actor(HOST03_6381).orElseThrow().timer().orElseThrow().fraction(KILL + 2_500_000))
                 .isEqualTo(0.5);
         assertThat(Scenes.texts(scene)).contains("off for 2.5 s");

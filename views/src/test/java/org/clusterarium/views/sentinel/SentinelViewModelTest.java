@@ -30,12 +30,11 @@ class SentinelViewModelTest {
     @Test
     void oneSentenceSaysWhetherTheMasterWouldBeReplaced() {
         assertThat(card().name()).isEqualTo("shop");
-        assertThat(card().verdict())
-                .isEqualTo("Would fail over: yes, to 10.0.0.2:6379. Survives the loss of 1 Sentinel.");
+        assertThat(card().verdict()).isEqualTo("Would fail over: yes, to 10.0.0.2. Survives the loss of 1 Sentinel.");
         assertThat(card().replicas())
                 .containsExactly(
-                        "10.0.0.2:6379 would take over (replica-priority 100).",
-                        "10.0.0.3:6379 cannot take over: its replica-priority is 0.");
+                        "10.0.0.2 would take over (replica-priority 100).",
+                        "10.0.0.3 cannot take over: its replica-priority is 0.");
     }
 
     @Test

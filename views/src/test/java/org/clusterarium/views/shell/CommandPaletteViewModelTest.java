@@ -12,7 +12,7 @@ class CommandPaletteViewModelTest {
             action("kill", "Kill host02", Optional.empty()),
             action("pause", "Pause or continue time", Optional.empty()));
     private final CommandPaletteViewModel palette = new CommandPaletteViewModel(
-            () -> actions, text -> Optional.of(action("key", "Show the key " + text, Optional.empty())));
+            () -> actions, text -> List.of(action("key", "Show the key " + text, Optional.empty())));
 
     private static WindowAction action(String id, String name, Optional<String> obstacle) {
         return new WindowAction(id, name, List.of(), obstacle, () -> {});
@@ -42,7 +42,7 @@ class CommandPaletteViewModelTest {
                 () -> List.of(
                         action("film", "Save what happened as a GIF", Optional.empty()),
                         action("losses", "What if", Optional.empty())),
-                text -> Optional.empty());
+                text -> List.of());
 
         search.filter().set("what if");
 

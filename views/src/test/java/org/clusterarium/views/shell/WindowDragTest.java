@@ -103,7 +103,7 @@ class WindowDragTest {
     @Test
     void aRangeOfSlotsIsSelectedAndDroppedOnANodeOfTheLegend() {
         SlotSet chosen = selectSlots();
-        drag(onSlots(0.45, 0.12), point(find("#owner-02-6381"), 0.5, 0.5));
+        drag(onSlots(0.45, 0.12), point(find("#owner-host02-6381"), 0.5, 0.5));
 
         assertThat(staged().plan().moves())
                 .containsExactly(new SlotMove(SampleDeployment.HOST01_6381, HOST02_6381, chosen));
@@ -120,14 +120,14 @@ class WindowDragTest {
         selectSlots();
         robot.moveTo(onSlots(0.45, 0.12)).press(MouseButton.PRIMARY);
         robot.moveTo(onSlots(0.47, 0.14));
-        robot.moveTo(point(find("#owner-02-6381"), 0.5, 0.5));
+        robot.moveTo(point(find("#owner-host02-6381"), 0.5, 0.5));
         assertThat(FxStage.onFx(() -> window.operations().drag().drag().get())).isPresent();
         robot.type(KeyCode.ESCAPE);
         robot.release(MouseButton.PRIMARY);
         settle();
         assertThat(FxStage.onFx(() -> window.staged().staged().get())).isEqualTo(Optional.empty());
 
-        drag(onSlots(0.45, 0.12), point(find("#owner-02-6381"), 0.5, 0.5));
+        drag(onSlots(0.45, 0.12), point(find("#owner-host02-6381"), 0.5, 0.5));
         assertThat(staged().plan().moves()).hasSize(1);
         for (int i = 0; i < List.of("slots", "plan").size(); i++) {
             robot.type(KeyCode.ESCAPE);

@@ -100,7 +100,7 @@ class EventsViewModelTest {
         moment.deployment().set(Optional.of(shrunk));
         events.pulse(1_000_000);
 
-        assertThat(events.entries().get().getFirst().text()).startsWith("03:7002: ");
+        assertThat(events.entries().get().getFirst().text()).startsWith("host03:7002: ");
     }
 
     @Test

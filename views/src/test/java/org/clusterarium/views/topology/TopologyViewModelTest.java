@@ -138,7 +138,7 @@ class TopologyViewModelTest {
                         request.getValue().middleX(), request.getValue().middleY(), 6))
                 .contains(request.getKey());
         assertThat(words.describe(request.getKey(), topology.moment().timeline().orElseThrow()))
-                .contains("01:6382 →", "asks for votes", "bytes");
+                .contains("host01:6382 →", "asks for votes", "bytes");
         assertThat(motion.messageAt(1, 1, 6)).isEmpty();
     }
 

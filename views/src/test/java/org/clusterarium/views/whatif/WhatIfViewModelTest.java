@@ -54,8 +54,8 @@ class WhatIfViewModelTest {
         assertThat(outlook().headline()).startsWith("5,462 slots stop for a moment");
         assertThat(lines())
                 .contains("2 of 3 masters that can vote still run. 2 are needed.")
-                .anyMatch(line -> line.startsWith("02:6381 (5,462 slots): replica 01:6382 is promoted."))
-                .contains("Masters without a replica afterwards: 01:6382, 03:6381.");
+                .anyMatch(line -> line.startsWith("host02:6381 (5,462 slots): replica host01:6382 is promoted."))
+                .contains("Masters without a replica afterwards: host01:6382, host03:6381.");
         whatIf.toggleHost("host02");
         assertThat(whatIf.outlook().get()).isEmpty();
     }
@@ -128,7 +128,7 @@ class WhatIfViewModelTest {
         assertThat(outlook().damage()).isEqualTo(Damage.PAUSE);
         assertThat(outlook().headline())
                 .isEqualTo("Writes to one master stop for a moment, then a replica takes over.");
-        assertThat(lines()).singleElement().asString().contains("(shop). Would fail over: yes, to 10.0.0.2:6379.");
+        assertThat(lines()).singleElement().asString().contains("(shop). Would fail over: yes, to 10.0.0.2.");
 
         whatIf.toggleHost("10.0.0.1");
         whatIf.toggleHost("10.0.0.3");

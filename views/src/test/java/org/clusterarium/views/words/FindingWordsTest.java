@@ -186,7 +186,7 @@ class FindingWordsTest {
 
         assertThat(new FindingWords(Locale.ENGLISH, NodeId::shortForm, 2).what(finding))
                 .isEqualTo("No master owns 8 slots (1, 3 and 2 more ranges)");
-        assertThat(FindingWords.ofAddresses(ClusterTopology.EMPTY, Locale.ENGLISH)
+        assertThat(FindingWords.forTerminal(ClusterTopology.EMPTY, Locale.ENGLISH)
                         .what(finding))
                 .isEqualTo("No master owns 8 slots (1, 3, 5-9, 20)");
     }

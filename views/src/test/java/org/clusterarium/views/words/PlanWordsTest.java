@@ -23,7 +23,9 @@ import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.plan.StepObstacle;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.NodeNaming;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
@@ -121,7 +123,17 @@ class PlanWordsTest {
 
     @Test
     void aRiskCallsTheServerOfALabByItsName() {
-        PlanWords words = new PlanWords(Locale.ENGLISH, id -> "", address -> address.port() == 6379 ? "A3" : "");
+        PlanWords words = new PlanWords(Locale.ENGLISH, new NodeNaming() {
+            @Override
+            public String of(NodeId node) {
+                return "";
+            }
+
+            @Override
+            public String ofAddress(NodeAddress address) {
+                return address.port() == 6379 ? "A3" : "";
+            }
+        });
 
         assertThat(words.risk(new Risk.ServerForgotten("127.0.0.13:6379", "mymaster")))
                 .contains("forget A3");
@@ -153,7 +165,7 @@ class PlanWordsTest {
                 List.of(),
                 List.of());
 
-        assertThat(PlanWords.ofAddresses(ClusterTopology.EMPTY, Locale.ENGLISH)
+        assertThat(PlanWords.forTerminal(ClusterTopology.EMPTY, Locale.ENGLISH)
                         .why(plan, move)
                         .orElseThrow())
                 .endsWith("has slightly more than its share of 50 %");

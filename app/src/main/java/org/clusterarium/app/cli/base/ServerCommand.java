@@ -188,7 +188,7 @@ public abstract class ServerCommand extends BaseCommand {
         String why = Console.explain(failure);
         if (failure instanceof DamagedClusterException damaged
                 && !damaged.findings().isEmpty()) {
-            FindingWords words = FindingWords.ofAddresses(damaged.topology(), Locale.ENGLISH);
+            FindingWords words = FindingWords.forTerminal(damaged.topology(), Locale.ENGLISH);
             why += (why.endsWith(" ") ? "" : "; ")
                     + String.join(
                             "; ", words.describeGrouped(damaged.findings()).values());

@@ -21,6 +21,7 @@ import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.session.SettledCheck;
 import org.clusterarium.app.launch.Console;
+import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.SlotFinding;
@@ -41,6 +42,7 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
+import org.clusterarium.model.topology.ShortNames;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.views.words.FindingWords;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +101,7 @@ public final class CheckCommand extends ServerCommand {
                     .ifPresent(node -> troubles.add(new Trouble(node.address(), TroubleKind.KEYS_UNCOUNTED, "", 0)));
         }
         FindingWords words =
-                FindingWords.ofAddresses(topology, session.sentinels().addresses(), Locale.ENGLISH);
+                FindingWords.forTerminal(topology, session.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
                         HealthRules.findings(evidence),
                         troubles,
@@ -191,6 +193,7 @@ public final class CheckCommand extends ServerCommand {
         }
 
         void print(Console console) {
+            ShortNames names = ShortNames.of(topology);
             long keys = 0;
             int counted = 0;
             for (ClusterNode master : topology.masters()) {
@@ -205,7 +208,8 @@ public final class CheckCommand extends ServerCommand {
                         master.slots().size(),
                         Counted.of(replicaCount(master), "replica"));
                 if (!master.slots().isEmpty()) {
-                    console.println("  slots " + ranges(master));
+                    String name = names.of(master.id());
+                    console.println("  slots " + ranges(master) + (name.equals(master.name()) ? "" : " on " + name));
                 }
                 printReplicas(console, master, "  ");
             }

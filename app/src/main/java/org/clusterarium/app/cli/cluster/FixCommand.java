@@ -15,6 +15,7 @@ import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.session.SettledCheck;
+import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
@@ -124,7 +125,7 @@ public final class FixCommand extends OperationCommand.Throttled {
             // the open slots of a running move are no damage
             requireNoOtherProgram(cluster.session());
         }
-        PlanWords words = PlanWords.ofAddresses(cluster.topology(), Locale.ENGLISH);
+        PlanWords words = PlanWords.forTerminal(cluster.topology(), Locale.ENGLISH);
         List<String> notes = new ArrayList<>();
         for (Reason left : plan.left()) {
             notes.add(words.reason(left)
@@ -173,7 +174,7 @@ public final class FixCommand extends OperationCommand.Throttled {
     }
 
     private void report(List<Finding> others, ClusterSurvey survey) {
-        FindingWords words = FindingWords.ofAddresses(survey.picture().topology(), Locale.ENGLISH);
+        FindingWords words = FindingWords.forTerminal(survey.picture().topology(), Locale.ENGLISH);
         if (!others.isEmpty() && !console.json()) {
             words.describeGrouped(others)
                     .values()

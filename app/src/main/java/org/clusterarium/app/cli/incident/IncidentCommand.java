@@ -32,6 +32,7 @@ import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.report.ReportFormat;
 import org.clusterarium.views.words.IncidentWords;
 import picocli.CommandLine.ArgGroup;
@@ -188,7 +189,7 @@ public abstract class IncidentCommand extends BaseCommand {
                                         .map(one -> Map.entry(
                                                 one.getValue().timeMicros(),
                                                 words.dateAndTime(one.getValue().timeMicros()) + "  " + one.getKey()
-                                                        + "  " + words.change(one.getValue()))))
+                                                        + "  " + words.change(one.getValue(), NodeId::shortForm))))
                         .sorted(Map.Entry.<Long, String>comparingByKey().reversed())
                         .forEach(entry -> ("\n" + entry.getValue()).lines().forEach(out::println));
             });

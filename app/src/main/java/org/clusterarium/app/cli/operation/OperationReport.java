@@ -335,7 +335,7 @@ final class OperationReport implements OperationListener {
     private List<String> strayKeys(Session session) {
         ClusterSurvey now = session.refresh().survey(Set.of(Measure.KEYS));
         List<Finding> left = MisplacedKeys.keysLeft(now.observation(), now.holdings());
-        FindingWords words = FindingWords.ofAddresses(now.picture().topology(), Locale.ENGLISH);
+        FindingWords words = FindingWords.forTerminal(now.picture().topology(), Locale.ENGLISH);
         return left.stream()
                 .map(finding -> words.what(finding) + examples(finding, session) + "."
                         + FixHints.of(finding, now.picture().topology())

@@ -24,6 +24,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ShortNames;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.Quantities;
@@ -34,6 +35,7 @@ final class PlanReport {
     private final Console console;
     private final Plan plan;
     private final PlanWords words;
+    private final ShortNames names;
     private final ClusterTopology now;
 
     /** @param now the current topology; empty if the user named no cluster */
@@ -41,6 +43,7 @@ final class PlanReport {
         this.console = console;
         this.plan = plan;
         this.now = now;
+        this.names = ShortNames.of(now);
         this.words = new PlanWords(Locale.ENGLISH, this::name);
     }
 
@@ -145,7 +148,7 @@ final class PlanReport {
                 .map(ClusterNode::address)
                 .filter(address -> !address.host().isEmpty())
                 .or(() -> plan.node(id).map(PlannedNode::address))
-                .map(address -> address.host().isEmpty() ? "node" : address.hostAndPort())
+                .map(address -> address.host().isEmpty() ? "node" : names.ofAddress(address))
                 .map(address -> address + " (" + id.shortForm() + "...)")
                 .orElse(id.value());
     }

@@ -127,7 +127,7 @@ public record PreviewedPlan(
         List<Harm> shown = preview().risks().stream()
                 .flatMap(risk -> Harm.of(risk, plan, topology()).stream())
                 .toList();
-        PlanWords words = PlanWords.ofAddresses(topology(), Locale.ENGLISH);
+        PlanWords words = PlanWords.forTerminal(topology(), Locale.ENGLISH);
         new PreviewedPlan(plan, later, notes, found, pace, method)
                 .preview().risks().stream()
                         .filter(risk -> Harm.of(risk, plan, topology())
@@ -173,7 +173,7 @@ public record PreviewedPlan(
     }
 
     private RefusedException refused(Risk risk, Harm harm) {
-        PlanWords words = PlanWords.ofAddresses(topology(), Locale.ENGLISH);
+        PlanWords words = PlanWords.forTerminal(topology(), Locale.ENGLISH);
         return switch (risk) {
             case Risk.WritesStop stop -> refused(harm, PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
             case Risk.SuccessorRefuses successor ->

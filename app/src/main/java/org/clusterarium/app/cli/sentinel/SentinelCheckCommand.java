@@ -14,6 +14,7 @@ import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.session.SettledCheck;
+import org.clusterarium.model.Seeds;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -24,6 +25,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.clusterarium.views.operation.Confirmation;
 import org.clusterarium.views.words.FindingWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,7 +65,7 @@ public final class SentinelCheckCommand extends ServerCommand {
         ClusterTopology servers = session.views().isEmpty() ? ClusterTopology.EMPTY : session.topology();
         evidence.with(new StoredFacts(
                 StoredFactsReader.openJournals(environment.journals(console::warn), servers), List.of(), List.of()));
-        FindingWords words = FindingWords.ofAddresses(servers, check.sentinels().addresses(), Locale.ENGLISH);
+        FindingWords words = FindingWords.forTerminal(servers, check.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
                 HealthRules.findings(evidence),
                 session.troubles(),

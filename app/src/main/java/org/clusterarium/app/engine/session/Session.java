@@ -45,6 +45,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.ShortNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,7 +213,7 @@ public record Session(
     }
 
     /**
-     * Finds the node that the user names by the beginning of its id, or by an address. If no node announces this address, the server there is asked for its id.
+     * Finds the node that the user names by its short name, the beginning of its id, or an address. If no node announces this address, the server there is asked for its id.
      *
      * @throws RefusedException unless exactly one node is meant
      */
@@ -222,8 +223,10 @@ public record Session(
         }
         AddressMap routes = gateway.routes();
         String place = address(text).map(NodeAddress::hostAndPort).orElse("");
+        ShortNames names = ShortNames.of(now);
         List<NodeId> found = now.nodes().stream()
-                .filter(node -> node.address().hostAndPort().equals(place)
+                .filter(node -> names.of(node.id()).equals(text)
+                        || node.address().hostAndPort().equals(place)
                         || routes.reachable(node.id(), node.address())
                                 .hostAndPort()
                                 .equals(place)
