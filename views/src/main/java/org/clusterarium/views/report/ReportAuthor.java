@@ -156,8 +156,10 @@ public final class ReportAuthor {
         String role = node.masterId()
                 .map(master -> texts.get("role.replica", findings.nodes(List.of(master))))
                 .orElse(texts.get("role.master"));
+        String name = findings.nodes(List.of(node.id()));
+        String address = node.address().hostAndPort();
         return List.of(
-                node.address().hostAndPort(),
+                address.startsWith(name) ? address : name + " (" + address + ")",
                 status.isPresent() ? role : texts.get("role.silent", role),
                 node.slots().isEmpty()
                         ? ""

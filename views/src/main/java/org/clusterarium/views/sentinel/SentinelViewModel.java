@@ -8,7 +8,6 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.SentinelPlanner;
-import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.operation.PlanStager;
 import org.clusterarium.views.operation.StagedPlanViewModel;
@@ -63,7 +62,6 @@ public final class SentinelViewModel {
     }
 
     private void show(DeploymentSnapshot now) {
-        boolean isLab = moment.deployment().get().flatMap(Deployment::lab).isPresent();
         BoardWriter writer = new BoardWriter(texts, zone, NodeNames.of(now)::ofAddress);
         board.set(new SentinelBoard(writer.write(now.sentinels())));
     }

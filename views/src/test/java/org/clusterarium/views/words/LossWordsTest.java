@@ -51,10 +51,10 @@ class LossWordsTest {
 
         assertThat(english.summary(failover(LOST)))
                 .endsWith("took over. At least 560 writes to db1 were lost, from 00:00:33 to 00:00:40.");
-        assertThat(english.summary(doubt)).endsWith("Writes to db1  after 00:00:33 may be lost.");
+        assertThat(english.summary(doubt)).endsWith("Writes to db1 after 00:00:33 may be lost.");
         assertThat(english.summary(none)).endsWith("No write was lost.");
-        assertThat(chinese.summary(failover(LOST))).endsWith("从 00:00:33 到 00:00:40，发往 db1  的写入至少丢失了 560 次。");
-        assertThat(chinese.summary(doubt)).endsWith("00:00:33 之后发往 db1  的写入可能丢失。");
+        assertThat(chinese.summary(failover(LOST))).endsWith("从 00:00:33 到 00:00:40，发往 db1 的写入至少丢失了 560 次。");
+        assertThat(chinese.summary(doubt)).endsWith("00:00:33 之后发往 db1 的写入可能丢失。");
         assertThat(chinese.summary(none)).endsWith("没有写入丢失。");
     }
 

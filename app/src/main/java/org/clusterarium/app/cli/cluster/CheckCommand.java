@@ -21,7 +21,6 @@ import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.session.SettledCheck;
 import org.clusterarium.app.launch.Console;
-import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.SlotFinding;

@@ -15,7 +15,6 @@ import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.session.SettledCheck;
-import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
