@@ -215,7 +215,7 @@ public final class PlanWords {
                 new Object[] {names.of(replica), names.of(master), seconds};
             case Risk.EmptySuccessor(var replica, var master) -> of(replica, master);
             case Risk.BusUnprotected(var nodes, var newVersion) ->
-                of(newVersion, nodes.stream().map(names::apply).collect(Collectors.joining(", ")));
+                of(newVersion, nodes.stream().map(names::of).collect(Collectors.joining(", ")));
             case Risk.Downgrade(var version, var newVersion) -> of(version, newVersion);
             case Risk.CannotFollow(var node, var version, var master, var ofMaster) ->
                 of(node, version, master, ofMaster);
