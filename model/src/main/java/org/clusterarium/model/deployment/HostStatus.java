@@ -19,6 +19,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param listeners addresses of its servers and Sentinels, if other hosts of a lab have the same IP address; otherwise empty
  * @param names of its servers and Sentinels, as {@link LabNames} gives them, and outside a cluster of its removed servers; empty for real servers and the simulated copies of those
  * @param aliases host names that some of its servers or Sentinels announce in place of its IP address; empty if there are none
+ * @param zone the availability zone in which it stands; empty if that is unknown
  */
 public record HostStatus(
         Host host,
@@ -27,12 +28,25 @@ public record HostStatus(
         List<NodeId> nodes,
         @RecordCodec.Added Optional<List<NodeAddress>> listeners,
         @RecordCodec.Added Optional<Map<NodeId, String>> names,
-        @RecordCodec.Added Optional<List<String>> aliases) {
+        @RecordCodec.Added Optional<List<String>> aliases,
+        @RecordCodec.Added Optional<String> zone) {
     public HostStatus {
         aliases = aliases.map(List::copyOf);
         nodes = List.copyOf(nodes);
         listeners = listeners.map(List::copyOf);
         names = names.map(given -> Collections.unmodifiableMap(new LinkedHashMap<>(given)));
+    }
+
+    /** Creates the status of a host whose zone is unknown. */
+    public HostStatus(
+            Host host,
+            ProcessState state,
+            long sinceMicros,
+            List<NodeId> nodes,
+            Optional<List<NodeAddress>> listeners,
+            Optional<Map<NodeId, String>> names,
+            Optional<List<String>> aliases) {
+        this(host, state, sinceMicros, nodes, listeners, names, aliases, Optional.empty());
     }
 
     /** Creates the status of a host that does not share its IP address. */
@@ -42,7 +56,12 @@ public record HostStatus(
 
     /** Returns a copy in another state. */
     HostStatus with(ProcessState other) {
-        return new HostStatus(host, other, sinceMicros, nodes, listeners, names, aliases);
+        return new HostStatus(host, other, sinceMicros, nodes, listeners, names, aliases, zone);
+    }
+
+    /** Returns a copy in this zone. */
+    public HostStatus inZone(Optional<String> other) {
+        return new HostStatus(host, state, sinceMicros, nodes, listeners, names, aliases, other);
     }
 
     /** Whether this server of a lab is no member any more, and only its name is left. */
