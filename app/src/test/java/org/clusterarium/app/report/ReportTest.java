@@ -171,8 +171,8 @@ class ReportTest {
                             "The figures cover 5 min of 60 min.",
                             "Master 10.3.4.2:7000 failed.",
                             "10.3.4.1:7001 took over.",
-                            "replica of billing-db2:7000",
                             "billing-db2:7000 (10.3.4.2:7000)",
+                            "replica of billing-db2:7000",
                             "Unknown: no server told its configuration",
                             "Commands per second",
                             "It is too early for a forecast.");

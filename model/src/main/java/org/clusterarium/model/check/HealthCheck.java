@@ -68,6 +68,9 @@ public final class HealthCheck {
         }
         findings.addAll(WriteCheck.check(observation, merged));
         findings.addAll(PlacementCheck.check(merged, observation));
+        if (merged.has(Capability.SLOTS)) {
+            findings.addAll(ShardLoads.check(observation, merged));
+        }
         // a dead master is still listed while a replica follows it
         List<NodeId> masters = merged.masters().stream()
                 .map(ClusterNode::id)

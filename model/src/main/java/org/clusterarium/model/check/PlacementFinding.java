@@ -59,6 +59,16 @@ public sealed interface PlacementFinding extends Finding {
     @WireName("SlotsUneven")
     record SlotsUneven(NodeId master, int owned, int share) implements PlacementFinding {}
 
+    /** This master uses far more memory than the usual other one. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.HEALTHY, remedy = Remedy.REPAIR)
+    @WireName("ShardLarger")
+    record ShardLarger(NodeId master, long usedBytes, long usualBytes) implements PlacementFinding {}
+
+    /** This master runs far more commands than the usual other one. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.HEALTHY, remedy = Remedy.REPAIR)
+    @WireName("ShardBusier")
+    record ShardBusier(NodeId master, long commandsPerSecond, long usualPerSecond) implements PlacementFinding {}
+
     /** With fewer than three masters with slots no majority is left when one fails, and no replica is promoted. */
     @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("FewMasters")

@@ -199,6 +199,11 @@ public record ServerState(
     }
 
     /** The bytes of the replication stream that a master has produced, or a replica has processed. */
+    /** The commands of its clients; NaN if unknown. */
+    double commandsPerSecond() {
+        return newest(NodeStatus::opsPerSecond, NodeInfo::opsPerSecond, Double.NaN);
+    }
+
     public long replicationOffset() {
         return newest(NodeStatus::replicationOffset, NodeInfo::replicationOffset, 0L);
     }

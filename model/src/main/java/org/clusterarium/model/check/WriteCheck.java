@@ -175,7 +175,7 @@ public final class WriteCheck {
         if (refusals.contains(WriteObstacle.MEMORY)) {
             findings.add(new ServiceFinding.MemoryFull(master, facts.usedMemoryBytes()));
         } else if ("noeviction".equals(observation.settingsOf(master).get("maxmemory-policy"))
-                && facts.isNearlyFull()) {
+                && ShardLoads.isNearLimit(facts.usedMemoryBytes(), facts.maxMemoryBytes())) {
             findings.add(new ServiceFinding.MemoryAlmostFull(master, facts.usedMemoryBytes(), facts.maxMemoryBytes()));
         }
     }

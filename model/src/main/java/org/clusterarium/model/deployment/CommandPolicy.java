@@ -38,7 +38,6 @@ public final class CommandPolicy {
             Map.entry("HLEN", ANY),
             Map.entry("XLEN", ANY),
             Map.entry("ARCOUNT", ANY),
-            Map.entry("BITCOUNT", ANY),
             Map.entry("PHPATHCOUNT", ANY),
             Map.entry("HSTRLEN", ANY),
             // DRYRUN only tells whether a user might do something (acl.c, aclCommand)
@@ -277,7 +276,13 @@ public final class CommandPolicy {
                 || isMigrationStatus(command)
                 || subscribesToSentinelChannels(command)
                 || isRightsScript(command)
-                || isMalformedSync(command);
+                || isMalformedSync(command)
+                || countsAllBits(command);
+    }
+
+    /** With a range, BITCOUNT would tell single bits of a value. */
+    private static boolean countsAllBits(NodeCommand command) {
+        return command.name().equals("BITCOUNT") && command.size() == 2;
     }
 
     /** Whether this is {@link AclRights#MALFORMED_SYNC}. */

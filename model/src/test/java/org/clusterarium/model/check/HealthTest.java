@@ -55,7 +55,7 @@ class HealthTest {
             HealthState.HEALTHY,
             """
             EndpointsUnchecked EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved SettingsHidden OutsiderCopies ReplicaBesideMaster
-            ReplicasShareHost SlotsUneven ProviderFailsOver OtherProduct RaftCluster SentinelRightsHidden
+            ReplicasShareHost ShardLarger ShardBusier SlotsUneven ProviderFailsOver OtherProduct RaftCluster SentinelRightsHidden
             """);
 
     @Test

@@ -14,6 +14,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandPolicyTest {
+    @Test
+    void anObserverCountsTheBitsOfAWholeBitmapOnly() {
+        assertThat(CommandPolicy.permits(ConnectionMode.OBSERVE, NodeCommand.of("BITCOUNT", "seen")))
+                .isTrue();
+        assertThat(CommandPolicy.permits(ConnectionMode.OBSERVE, NodeCommand.of("BITCOUNT", "seen", "7", "7", "BIT")))
+                .isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

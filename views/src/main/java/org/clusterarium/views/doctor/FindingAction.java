@@ -32,6 +32,14 @@ public sealed interface FindingAction {
         }
     }
 
+    /** Opens the wizard with a plan that spreads this load over the masters. */
+    record Rebalance(ClusterPicture.Measure by, Optional<FindingAction> alternative) implements FindingAction {
+        @Override
+        public String key() {
+            return "action.rebalance." + by;
+        }
+    }
+
     /** Opens a wizard, with a node chosen. */
     record Wizard(WizardKind kind, Optional<NodeId> node, String key, Optional<FindingAction> alternative)
             implements FindingAction {

@@ -15,7 +15,9 @@ import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.ShardLoads;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.RivalMasters;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -159,6 +161,10 @@ final class FindingActions {
                         .flatMap(replica -> shortenChain(replica.id()).stream())
                         .findFirst()
                         .or(() -> addReplica(f.master()));
+            case PlacementFinding.ShardLarger _ ->
+                Optional.of(new FindingAction.Rebalance(ClusterPicture.Measure.BYTES, Optional.empty()));
+            case PlacementFinding.ShardBusier _ ->
+                Optional.of(new FindingAction.Rebalance(ClusterPicture.Measure.TRAFFIC, Optional.empty()));
             case PlacementFinding.SlotsUneven _ -> openWizard(WizardKind.REBALANCE, Optional.empty());
             case PlacementFinding.FewMasters _
             when cluster.masters().stream()
@@ -182,6 +188,9 @@ final class FindingActions {
                         .or(() -> cluster.masters().isEmpty()
                                 ? cluster.replicationLoop().stream().findFirst().flatMap(this::promoteNewest)
                                 : Optional.empty());
+            case ServiceFinding.MemoryAlmostFull _
+            when hasMasterWithRoom() ->
+                Optional.of(new FindingAction.Rebalance(ClusterPicture.Measure.BYTES, configure("maxmemory")));
             case ServiceFinding.MemoryAlmostFull _, ServiceFinding.MemoryFull _ -> configure("maxmemory");
             case ServiceFinding.TooFewReplicas f -> addReplica(f.master());
             case ServiceFinding.NoSpareReplica f -> addReplica(f.master());
@@ -327,6 +336,14 @@ final class FindingActions {
         return observation.stream()
                 .flatMap(known -> known.views().stream())
                 .anyMatch(view -> view.observer().equals(node));
+    }
+
+    private boolean hasMasterWithRoom() {
+        return cluster.has(Capability.SLOTS)
+                && cluster.masters().stream()
+                        .map(master -> facts(master.id()))
+                        .anyMatch(state -> state.usedMemoryBytes() > 0
+                                && !ShardLoads.isNearLimit(state.usedMemoryBytes(), state.maxMemoryBytes()));
     }
 
     private ServerState facts(NodeId node) {

@@ -66,6 +66,7 @@ final class FindingButtons {
             case FindingAction.Wizard it when it.equals(FindingAction.Wizard.ADD_SENTINEL) -> wizards.addSentinel();
             case FindingAction.Wizard it when it.equals(FindingAction.Wizard.ADD_MASTER) -> wizards.addMaster();
             case FindingAction.Wizard it -> wizards.open(it.kind(), it.node(), Optional.empty());
+            case FindingAction.Rebalance it -> wizards.rebalance(it.by());
             case FindingAction.Page it -> window.navigation().show(it.id(), it.rows());
             case FindingAction.Staged it -> plans.plan(it.planner());
             case FindingAction.Fix it ->

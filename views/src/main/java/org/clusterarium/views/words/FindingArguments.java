@@ -151,6 +151,10 @@ final class FindingArguments {
             case PlacementFinding.ReplicaBesideMaster f -> of(node(f.replica()), f.host(), node(f.master()));
             case PlacementFinding.ReplicasShareHost f -> of(nodes(f.replicas()), f.host(), node(f.master()));
             case PlacementFinding.MajorityOnOneHost f -> of(f.masters(), f.allMasters(), f.host());
+            case PlacementFinding.ShardLarger f ->
+                of(node(f.master()), quantities.bytes(f.usedBytes()), quantities.bytes(f.usualBytes()));
+            case PlacementFinding.ShardBusier f ->
+                of(node(f.master()), quantities.count(f.commandsPerSecond()), quantities.count(f.usualPerSecond()));
             case PlacementFinding.SlotsUneven f ->
                 of(node(f.master()), quantities.count(f.owned()), quantities.count(f.share()));
             default -> ofFields(finding);

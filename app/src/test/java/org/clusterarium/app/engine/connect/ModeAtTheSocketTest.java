@@ -34,6 +34,7 @@ class ModeAtTheSocketTest {
             "acl|log",
             "acl|users",
             "acl|whoami",
+            "bitcount",
             "client|getname",
             "client|getredir",
             "client|help",
