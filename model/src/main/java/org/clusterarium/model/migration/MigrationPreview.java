@@ -194,6 +194,10 @@ public record MigrationPreview(
 
     private static void checkFormats(
             Inventory writer, Inventory reader, Kind newer, Kind missing, List<Notice> notices) {
+        // a replica ignores this setting, but the writes of a migration come from a client
+        if (reader.formats().convertsBitmaps() && !writer.formats().convertsBitmaps()) {
+            notices.add(Notice.of(Kind.CONVERTS_BITMAPS, reader.name(), writer.name()));
+        }
         if (reader.formats().mayRefuseValuesOf(writer.formats())) {
             notices.add(Notice.of(newer, writer.name(), reader.name()));
         }

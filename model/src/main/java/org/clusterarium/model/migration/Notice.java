@@ -104,6 +104,7 @@ public record Notice(Kind kind, List<Object> facts) {
 
         SAME_DEPLOYMENT(Level.REFUSAL),
         TARGET_IS_REPLICA(Level.REFUSAL),
+        CONVERTS_BITMAPS(Level.REFUSAL),
         SERVER_EXCHANGED(Level.REFUSAL),
         LEFT_READ_ONLY(Level.REFUSAL),
         LEFT_STOPPED(Level.REFUSAL),

@@ -10,8 +10,10 @@ import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
  * @param masters their versions of the RDB format
  * @param isNewer whether one of them can write forms of values that this program does not know
  * @param features that all of them have
+ * @param convertsBitmaps whether one of them has {@code bitmap-default-roaring yes}
  */
-public record ValueFormats(List<RdbVersions> masters, boolean isNewer, Set<DataFeature> features) {
+public record ValueFormats(
+        List<RdbVersions> masters, boolean isNewer, Set<DataFeature> features, boolean convertsBitmaps) {
     public ValueFormats {
         masters = List.copyOf(masters);
         features = Set.copyOf(features);

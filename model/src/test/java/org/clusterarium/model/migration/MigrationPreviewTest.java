@@ -22,7 +22,7 @@ class MigrationPreviewTest {
                 new Layout(true, List.of(master), List.of()),
                 List.of(),
                 new Abilities(Set.of(Ability.values())),
-                new ValueFormats(List.of(), false, Set.of()),
+                new ValueFormats(List.of(), false, Set.of(), name.equals("roaring")),
                 List.of(),
                 new TreeMap<>(),
                 1,
@@ -39,6 +39,18 @@ class MigrationPreviewTest {
                 List.of(new Inventory.Clock(name, minAheadMillis, maxAheadMillis)),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    @Test
+    void aSideThatConvertsBitmapsIsRefusedAsTargetAndAsWayBack() {
+        Inventory plain = side("plain", true, 0, 0);
+        Inventory roaring = side("roaring", true, 0, 0);
+        Notice refusal = Notice.of(Kind.CONVERTS_BITMAPS, "roaring", "plain");
+
+        assertThat(MigrationPreview.of(plain, roaring, false).obstacles(Set.of()))
+                .containsExactly(refusal);
+        assertThat(MigrationPreview.of(roaring, plain, false).obstacles(Set.of()))
+                .containsExactly(refusal);
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class NewerFormatsTest {
     private static ValueFormats side(int format, boolean isNewer) {
-        return new ValueFormats(List.of(new RdbVersions(format, format, format)), isNewer, Set.of());
+        return new ValueFormats(List.of(new RdbVersions(format, format, format)), isNewer, Set.of(), false);
     }
 
     @Test

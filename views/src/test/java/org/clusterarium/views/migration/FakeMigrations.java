@@ -59,7 +59,7 @@ final class FakeMigrations implements Migrations, Migrations.Sides, Migration {
                 new Layout(false, List.of(), List.of()),
                 List.of(),
                 new Abilities(Set.of(Ability.values())),
-                new ValueFormats(List.of(), false, Set.of()),
+                new ValueFormats(List.of(), false, Set.of(), false),
                 List.of(),
                 new TreeMap<>(Map.of(0, 1_000L)),
                 16,

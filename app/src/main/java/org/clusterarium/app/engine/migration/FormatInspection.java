@@ -41,7 +41,16 @@ final class FormatInspection {
                     .orElse(UNPROVEN));
         }
         return new ValueFormats(
-                formats, formats.stream().anyMatch(format -> !DumpPayload.isKnown(format.written())), features);
+                formats,
+                formats.stream().anyMatch(format -> !DumpPayload.isKnown(format.written())),
+                features,
+                features.contains(DataFeature.BITMAPS)
+                        && masters.stream().anyMatch(master -> convertsBitmaps(links, master)));
+    }
+
+    private static boolean convertsBitmaps(Links links, NodeAddress master) {
+        return links.tryAsk(master, NodeCommand.of("CONFIG", "GET", "bitmap-default-roaring")).items().stream()
+                .anyMatch(word -> word.exact().equals("yes"));
     }
 
     /** Reads the format from the DUMP of a random key, for a server before 7.0 that hides its version. Empty if it has no key. */
