@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -20,14 +19,14 @@ import org.clusterarium.model.topology.NodeId;
  * A survey is an observation that also has the configuration and the probes. Figures are the numbers of each poll, such as keys, memory and offsets.
  *
  * @param views each reachable node's own CLUSTER NODES; at least one
- * @param hosts the failure domain of each node; the default is the host of its announced address
+ * @param domains the machine and the zone of each node
  * @param facts from INFO
  * @param currentEpochs {@code cluster_current_epoch} of CLUSTER INFO
  * @param configuration replies to CONFIG GET, by node and parameter; never secrets
  */
 public record ClusterObservation(
         List<NodeView> views,
-        Map<NodeId, String> hosts,
+        FailureDomains domains,
         Map<NodeId, ServerState> facts,
         Map<NodeId, Long> currentEpochs,
         Map<NodeId, Map<String, String>> configuration) {
@@ -37,10 +36,20 @@ public record ClusterObservation(
             throw new IllegalArgumentException("A check needs the view of at least one node");
         }
         views = List.copyOf(views);
-        hosts = sorted(hosts);
+
         facts = sorted(facts);
         currentEpochs = sorted(currentEpochs);
         configuration = sorted(configuration);
+    }
+
+    /** Creates an observation without zones. */
+    public ClusterObservation(
+            List<NodeView> views,
+            Map<NodeId, String> hosts,
+            Map<NodeId, ServerState> facts,
+            Map<NodeId, Long> currentEpochs,
+            Map<NodeId, Map<String, String>> configuration) {
+        this(views, FailureDomains.ofMachines(hosts), facts, currentEpochs, configuration);
     }
 
     /** An observation that has nothing but views. */
@@ -68,8 +77,8 @@ public record ClusterObservation(
         }
         return views.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new ClusterObservation(views, hostsOf(snapshot), serversOf(snapshot), Map.of(), Map.of()));
+                : Optional.of(new ClusterObservation(
+                        views, FailureDomains.of(snapshot), serversOf(snapshot), Map.of(), Map.of()));
     }
 
     /** The state of each server that answered the last poll of the snapshot. */
@@ -86,13 +95,13 @@ public record ClusterObservation(
     public ClusterObservation withFiguresOf(DeploymentSnapshot later) {
         Map<NodeId, ServerState> now = updated(facts, later, false);
         now.keySet().retainAll(facts.keySet());
-        return new ClusterObservation(views, hosts, now, currentEpochs, configuration);
+        return new ClusterObservation(views, domains, now, currentEpochs, configuration);
     }
 
     /** Returns the views and figures of a later snapshot, with the configuration and probes of this survey. Empty if no node answers. */
     public Optional<ClusterObservation> withViewsOf(DeploymentSnapshot later) {
         Map<NodeId, ServerState> now = updated(facts, later, later.health().ok());
-        return of(later).map(seen -> new ClusterObservation(seen.views, seen.hosts, now, Map.of(), configuration));
+        return of(later).map(seen -> new ClusterObservation(seen.views, seen.domains, now, Map.of(), configuration));
     }
 
     static Map<NodeId, ServerState> updated(
@@ -108,21 +117,9 @@ public record ClusterObservation(
         return servers;
     }
 
-    /** The hosts of the servers, and of the Sentinels on machines with several names. */
-    private static Map<NodeId, String> hostsOf(DeploymentSnapshot snapshot) {
-        Map<NodeId, String> hosts = new TreeMap<>(snapshot.hostNames());
-        for (HostStatus host : snapshot.hosts()) {
-            snapshot.sentinels().all().stream()
-                    .filter(one -> host.aliases().isPresent() && host.has(one.address()))
-                    .forEach(one ->
-                            hosts.put(AddressId.of(one.address()), host.host().name()));
-        }
-        return hosts;
-    }
-
     /** The failure domain of a node: nodes with the same value fail together. */
     public String hostOf(ClusterNode node) {
-        return hosts.getOrDefault(node.id(), node.address().machine());
+        return domains.machineOf(node);
     }
 
     /** {@link ServerState#UNKNOWN} for a node that was not asked. */

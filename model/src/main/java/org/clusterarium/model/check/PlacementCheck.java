@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -15,26 +15,27 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
-/** Whether the cluster would survive the loss of one host. */
+/** Whether the cluster would survive the loss of one host or zone. */
 public final class PlacementCheck {
     /** The minimum number of masters that survives the loss of one: with two voters, one is no majority. */
     private static final int MIN_MASTERS = 3;
 
     private final ClusterTopology topology;
-    private final Function<ClusterNode, String> hostOf;
+    private final FailureDomains domains;
+    private final ZoneCheck zones;
     private final Map<NodeId, ServerState> facts;
     private final List<Finding> findings = new ArrayList<>();
 
-    private PlacementCheck(
-            ClusterTopology topology, Function<ClusterNode, String> hostOf, Map<NodeId, ServerState> facts) {
+    private PlacementCheck(ClusterTopology topology, FailureDomains domains, Map<NodeId, ServerState> facts) {
         this.topology = topology;
-        this.hostOf = hostOf;
+        this.domains = domains;
+        zones = new ZoneCheck(topology, domains);
         this.facts = facts;
     }
 
     /** Checks the placement. If all servers share one host, reports that once instead of for each master. */
     static List<Finding> check(ClusterTopology topology, ClusterObservation observation) {
-        List<Finding> findings = check(topology, observation::hostOf, observation.facts());
+        List<Finding> findings = check(topology, observation.domains(), observation.facts());
         List<ClusterNode> voters = topology.masters().stream()
                 .filter(master -> topology.has(Capability.SLOTS) && topology.isServing(master))
                 .toList();
@@ -43,7 +44,8 @@ public final class PlacementCheck {
         if (isReplicated && voters.size() < MIN_MASTERS) {
             findings = Stream.concat(
                             findings.stream()
-                                    .filter(finding -> !(finding instanceof PlacementFinding.MajorityOnOneHost)),
+                                    .filter(finding -> !(finding instanceof PlacementFinding.MajorityOnOneHost
+                                            || finding instanceof PlacementFinding.MajorityInOneZone)),
                             Stream.of(new PlacementFinding.FewMasters(voters.size())))
                     .toList();
         }
@@ -62,15 +64,16 @@ public final class PlacementCheck {
                 .toList();
     }
 
-    /** @param hostOf gives the failure domain of a node */
-    public static List<Finding> check(ClusterTopology topology, Function<ClusterNode, String> hostOf) {
-        return check(topology, hostOf, Map.of());
+    /** Checks a topology without facts about its servers, such as the result of a plan. */
+    public static List<Finding> check(ClusterTopology topology, FailureDomains domains) {
+        return check(topology, domains, Map.of());
     }
 
     private static List<Finding> check(
-            ClusterTopology topology, Function<ClusterNode, String> hostOf, Map<NodeId, ServerState> facts) {
-        PlacementCheck check = new PlacementCheck(topology, hostOf, facts);
+            ClusterTopology topology, FailureDomains domains, Map<NodeId, ServerState> facts) {
+        PlacementCheck check = new PlacementCheck(topology, domains, facts);
         check.checkMasters();
+        check.zones.ofAllServers().ifPresent(check.findings::add);
         check.checkReplicas();
         if (topology.has(Capability.BUS) && !topology.has(Capability.CONSENSUS)) {
             check.checkMajority();
@@ -96,9 +99,9 @@ public final class PlacementCheck {
             List<ClusterNode> replicas = topology.replicasOf(master.id()).stream()
                     .filter(replica -> canTakeOver(replica, master))
                     .toList();
-            String host = hostOf.apply(master);
+            String host = domains.machineOf(master);
             List<ClusterNode> beside = replicas.stream()
-                    .filter(replica -> hostOf.apply(replica).equals(host))
+                    .filter(replica -> domains.machineOf(replica).equals(host))
                     .toList();
             if (replicas.isEmpty()) {
                 // outside a cluster, only INFO shows the replicas
@@ -116,6 +119,7 @@ public final class PlacementCheck {
                         findings.add(new PlacementFinding.ReplicaBesideMaster(master.id(), replica.id(), host)));
             }
             checkSiblings(master, replicas, host);
+            zones.ofShard(master, replicas).ifPresent(findings::add);
         }
     }
 
@@ -133,7 +137,7 @@ public final class PlacementCheck {
     private void checkSiblings(ClusterNode master, List<ClusterNode> replicas, String hostOfMaster) {
         Map<String, List<NodeId>> byHost = new TreeMap<>();
         for (ClusterNode replica : replicas) {
-            byHost.computeIfAbsent(hostOf.apply(replica), host -> new ArrayList<>())
+            byHost.computeIfAbsent(domains.machineOf(replica), host -> new ArrayList<>())
                     .add(replica.id());
         }
         byHost.forEach((host, siblings) -> {
@@ -146,7 +150,8 @@ public final class PlacementCheck {
     private void checkMajority() {
         Map<String, Integer> byHost = new TreeMap<>();
         List<ClusterNode> masters = servingMasters();
-        masters.forEach(master -> byHost.merge(hostOf.apply(master), 1, Integer::sum));
+        masters.forEach(master -> byHost.merge(domains.machineOf(master), 1, Integer::sum));
+        findings.addAll(zones.ofMajority(masters));
         int needed = masters.size() / 2 + 1;
         byHost.forEach((host, count) -> {
             if (masters.size() - count < needed) {

@@ -8,7 +8,7 @@ import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** Findings about how masters, replicas and slots are spread over hosts. */
+/** Findings about how masters, replicas and slots are spread over hosts and zones. */
 public sealed interface PlacementFinding extends Finding {
     /** A replica whose master is unknown, or in a cluster a replica itself. */
     @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPLICATE)
@@ -53,6 +53,30 @@ public sealed interface PlacementFinding extends Finding {
     @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.FAIL_OVER)
     @WireName("MajorityOnOneHost")
     record MajorityOnOneHost(String host, int masters, int allMasters) implements PlacementFinding {}
+
+    /** If this zone fails, the master's slots are gone: all its live replicas are in its own zone. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPLICATE)
+    @WireName("ReplicasInZoneOfMaster")
+    record ReplicasInZoneOfMaster(NodeId master, String zone) implements PlacementFinding {}
+
+    /** If this zone fails, no majority of the masters with slots is left for an election. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.FAIL_OVER)
+    @WireName("MajorityInOneZone")
+    record MajorityInOneZone(String zone, int masters, int allMasters) implements PlacementFinding {}
+
+    /** All servers are in one zone, on several hosts. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPLICATE)
+    @WireName("OneZone")
+    record OneZone(String zone) implements PlacementFinding {}
+
+    /** These servers have no zone, while others have one. */
+    @Judgement(area = Area.PLACEMENT, state = HealthState.HEALTHY, remedy = Remedy.CONFIGURE)
+    @WireName("ZoneUnknown")
+    record ZoneUnknown(List<NodeId> nodes) implements PlacementFinding {
+        public ZoneUnknown {
+            nodes = List.copyOf(nodes);
+        }
+    }
 
     /** One master has clearly more slots than an equal share. */
     @Judgement(area = Area.PLACEMENT, state = HealthState.HEALTHY, remedy = Remedy.REPAIR)

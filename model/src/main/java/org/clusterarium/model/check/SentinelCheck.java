@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
@@ -270,27 +271,32 @@ public final class SentinelCheck {
             // enough Sentinels watch, but they have not found each other: a lower quorum would be the wrong repair
             return;
         }
-        Set<String> hosts = master.sentinels().stream()
-                .map(other -> machineOf(other.address()))
-                .collect(Collectors.toCollection(TreeSet::new));
-        reports.opinions(name).forEach(one -> hosts.add(machineOf(one.sentinel().address())));
+        List<NodeAddress> all = Stream.concat(
+                        master.sentinels().stream().map(InstanceReport::address),
+                        reports.opinions(name).stream()
+                                .map(one -> one.sentinel().address()))
+                .toList();
+        Set<String> hosts = all.stream().map(domains()::machineOf).collect(Collectors.toSet());
         boolean isTooHigh = master.settings().quorum() > master.voters();
-        if (!isTooHigh && areTooFew(master.voters(), hosts)) {
+        if (!isTooHigh && areTooFew(master.voters(), hosts.size(), all)) {
             findings.add(new SentinelFinding.Few(name, master.voters(), hosts.size()));
         } else if (isTooHigh || master.settings().quorum() == master.voters()) {
             findings.add(
                     new SentinelFinding.QuorumTooHigh(name, master.settings().quorum(), master.voters()));
         } else if (hosts.size() > 1 && hosts.stream().anyMatch(host -> isCriticalHost(host, name))) {
             findings.add(new SentinelFinding.Few(name, master.voters(), hosts.size()));
-        } else if (master.voters() % 2 == 0) {
-            findings.add(new SentinelFinding.Even(name, master.voters()));
+        } else {
+            ZoneCheck.ofSentinels(name, reports, master, domains())
+                    .or(() -> Optional.of(new SentinelFinding.Even(name, master.voters()))
+                            .filter(_ -> master.voters() % 2 == 0))
+                    .ifPresent(findings::add);
         }
     }
 
-    private static boolean areTooFew(int sentinels, Set<String> hosts) {
+    private static boolean areTooFew(int sentinels, int hosts, List<NodeAddress> all) {
         // accept a single host if it is localhost, because the clients would fail with it too
-        boolean isLocal = hosts.stream().allMatch(NodeAddress::isLoopback);
-        return sentinels < MIN_SENTINELS || hosts.size() < MIN_SENTINELS && !isLocal;
+        boolean isLocal = all.stream().map(NodeAddress::host).allMatch(NodeAddress::isLoopback);
+        return sentinels < MIN_SENTINELS || hosts < MIN_SENTINELS && !isLocal;
     }
 
     /** Predicts the finding after a Sentinel has left and the dead ones are forgotten. Empty if enough stay, or none. */
@@ -300,22 +306,19 @@ public final class SentinelCheck {
                 .filter(address -> !address.equals(leaving))
                 .toList();
         Set<String> hosts = left.stream().map(NodeAddress::machine).collect(Collectors.toSet());
-        return !left.isEmpty() && areTooFew(left.size(), hosts)
+        return !left.isEmpty() && areTooFew(left.size(), hosts.size(), left)
                 ? Optional.of(new SentinelFinding.Few(name, left.size(), hosts.size()))
                 : Optional.empty();
     }
 
-    /** The failure domain of a Sentinel. A host name may stand for the IP address that another one announces. */
-    private String machineOf(NodeAddress sentinel) {
-        return servers.filter(any -> !IpText.isAddress(sentinel.machine()))
-                .map(seen -> seen.hosts().get(AddressId.of(sentinel)))
-                .orElse(sentinel.machine());
+    private FailureDomains domains() {
+        return servers.map(ClusterObservation::domains).orElse(FailureDomains.NONE);
     }
 
     /** Whether several Sentinels share the host, and the others would be too few for a failover. */
     private boolean isCriticalHost(String host, String name) {
         List<Opinion> there = reports.opinions(name).stream()
-                .filter(one -> machineOf(one.sentinel().address()).equals(host))
+                .filter(one -> domains().machineOf(one.sentinel().address()).equals(host))
                 .toList();
         return there.size() > 1
                 && there.stream()

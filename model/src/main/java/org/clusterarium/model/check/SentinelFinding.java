@@ -268,6 +268,11 @@ public sealed interface SentinelFinding extends Finding {
     @WireName("FewSentinels")
     record Few(String master, int sentinels, int hosts) implements SentinelFinding {}
 
+    /** If this zone fails, the other Sentinels are too few for a failover. */
+    @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
+    @WireName("SentinelsInOneZone")
+    record InOneZone(String master, String zone, int sentinels, int voters) implements SentinelFinding {}
+
     /** The number of Sentinels is even: one fewer would tolerate as many failures. */
     @Judgement(area = Area.SENTINELS, state = HealthState.HEALTHY, remedy = Remedy.DECIDE)
     @WireName("EvenSentinels")

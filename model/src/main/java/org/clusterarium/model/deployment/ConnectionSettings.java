@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +24,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param listing group, and whether the program connects when it starts
  * @param sentinelUser for Sentinels that have a password of their own; empty for their default user
  * @param login where its passwords come from
+ * @param domains the machines and zones that the user has given
  */
 public record ConnectionSettings(
         String name,
@@ -38,7 +38,8 @@ public record ConnectionSettings(
         AlarmSuppression suppression,
         Listing listing,
         String sentinelUser,
-        Login login) {
+        Login login,
+        FailureDomains domains) {
     /** The most addresses that {@link #lastKnown} remembers. */
     public static final int LAST_KNOWN = 64;
 
@@ -69,7 +70,8 @@ public record ConnectionSettings(
                 AlarmSuppression.NONE,
                 Listing.DEFAULT,
                 "",
-                Login.NONE);
+                Login.NONE,
+                FailureDomains.NONE);
     }
 
     /** A connection to these seeds without password, encryption or tunnel. */
@@ -98,12 +100,25 @@ public record ConnectionSettings(
                 suppression,
                 listing,
                 sentinelUser,
-                login);
+                login,
+                domains);
     }
 
     public ConnectionSettings withSentinelUser(String newUser) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing, newUser, login);
+                name,
+                label,
+                seeds,
+                user,
+                tls,
+                ssh,
+                addressMap,
+                lastKnown,
+                suppression,
+                listing,
+                newUser,
+                login,
+                domains);
     }
 
     public ConnectionSettings withLabel(ConnectionLabel newLabel) {
@@ -119,7 +134,8 @@ public record ConnectionSettings(
                 suppression,
                 listing,
                 sentinelUser,
-                login);
+                login,
+                domains);
     }
 
     public ConnectionSettings withTls(TlsSettings newTls) {
@@ -135,7 +151,8 @@ public record ConnectionSettings(
                 suppression,
                 listing,
                 sentinelUser,
-                login);
+                login,
+                domains);
     }
 
     public ConnectionSettings withSsh(SshSettings newSsh) {
@@ -151,12 +168,25 @@ public record ConnectionSettings(
                 suppression,
                 listing,
                 sentinelUser,
-                login);
+                login,
+                domains);
     }
 
     public ConnectionSettings withAddressMap(AddressMap newMap) {
         return new ConnectionSettings(
-                name, label, seeds, user, tls, ssh, newMap, lastKnown, suppression, listing, sentinelUser, login);
+                name,
+                label,
+                seeds,
+                user,
+                tls,
+                ssh,
+                newMap,
+                lastKnown,
+                suppression,
+                listing,
+                sentinelUser,
+                login,
+                domains);
     }
 
     /** Returns a copy without these addresses. If no seed is left, the last known nodes become the seeds; without any, nothing changes. */
@@ -178,7 +208,8 @@ public record ConnectionSettings(
                         suppression,
                         listing,
                         sentinelUser,
-                        login);
+                        login,
+                        domains);
     }
 
     public ConnectionSettings withLastKnown(List<NodeAddress> newLastKnown) {
@@ -194,7 +225,8 @@ public record ConnectionSettings(
                 suppression,
                 listing,
                 sentinelUser,
-                login);
+                login,
+                domains);
     }
 
     public ConnectionSettings withSuppression(AlarmSuppression newSuppression) {
@@ -210,7 +242,8 @@ public record ConnectionSettings(
                 newSuppression,
                 listing,
                 sentinelUser,
-                login);
+                login,
+                domains);
     }
 
     public ConnectionSettings with(Listing newListing) {
@@ -226,7 +259,8 @@ public record ConnectionSettings(
                 suppression,
                 newListing,
                 sentinelUser,
-                login);
+                login,
+                domains);
     }
 
     public ConnectionSettings withName(String newName) {
@@ -242,7 +276,25 @@ public record ConnectionSettings(
                 suppression,
                 listing,
                 sentinelUser,
-                login);
+                login,
+                domains);
+    }
+
+    public ConnectionSettings with(FailureDomains newDomains) {
+        return new ConnectionSettings(
+                name,
+                label,
+                seeds,
+                user,
+                tls,
+                ssh,
+                addressMap,
+                lastKnown,
+                suppression,
+                listing,
+                sentinelUser,
+                login,
+                newDomains);
     }
 
     public ConnectionSettings with(Login newLogin) {
@@ -258,7 +310,8 @@ public record ConnectionSettings(
                 suppression,
                 listing,
                 sentinelUser,
-                newLogin);
+                newLogin,
+                domains);
     }
 
     /**
@@ -447,48 +500,6 @@ public record ConnectionSettings(
         /** Returns the listing after the user has closed the connection. */
         public Listing closed() {
             return new Listing(group, false, history);
-        }
-    }
-
-    /**
-     * Where the history of a deployment is read.
-     *
-     * @param text as the user wrote it: empty for the file on this computer, {@code http(s)://HOST:PORT} for a collector or Prometheus, or
-     *     {@code ssh://[USER@]HOST[:PORT][/COLLECTOR_PORT]} for a collector on another computer
-     */
-    public record HistorySource(String text) {
-        public static final HistorySource LOCAL = new HistorySource("");
-
-        private static final String HOST = "(\\[[0-9a-fA-F:]+]|[\\w.-]+)";
-        private static final Pattern SSH = Pattern.compile("ssh://([^/]+)(?:/(\\d{1,5})?)?");
-        private static final Pattern HTTP = Pattern.compile("https?://" + HOST + "(:\\d{1,5})?(/[\\w./-]*)?");
-
-        /** Whether the text is empty, or has one of the forms above. None of them has room for a password. */
-        public boolean isValid() {
-            return isLocal() || ssh().enabled() || HTTP.matcher(text).matches();
-        }
-
-        public boolean isLocal() {
-            return text.isEmpty();
-        }
-
-        /** The SSH server on which the collector runs; not enabled for other sources. It is used with the user's usual keys. */
-        public SshSettings ssh() {
-            Matcher ssh = SSH.matcher(text);
-            return ssh.matches() ? SshSettings.parse(ssh.group(1), "").orElse(SshSettings.NONE) : SshSettings.NONE;
-        }
-
-        /** The collector's port on the SSH server; empty for the default. */
-        public OptionalInt collectorPort() {
-            Matcher ssh = SSH.matcher(text);
-            return ssh.matches() && ssh.group(2) != null
-                    ? OptionalInt.of(Integer.parseInt(ssh.group(2)))
-                    : OptionalInt.empty();
-        }
-
-        /** The HTTP address without a slash at its end. */
-        public String base() {
-            return text.replaceAll("/+$", "");
         }
     }
 }

@@ -176,6 +176,7 @@ public record Diagnosis(
                 case ReplicationFinding.CopyRepeats f -> away.contains(f.replica());
                 case PlacementFinding.MasterWithoutReplica f ->
                     cluster.replicasOf(f.master()).stream().anyMatch(replica -> away.contains(replica.id()));
+                case PlacementFinding.MajorityInOneZone _, PlacementFinding.ReplicasInZoneOfMaster _ -> isMaintenance;
                 case PlacementFinding.MajorityOnOneHost f -> isMaintenance;
                 case PlacementFinding.ReplicasOnHostOfMaster f -> isMaintenance;
                 case PlacementFinding.ReplicaBesideMaster f -> isMaintenance;

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FixPlanner;
@@ -95,6 +96,8 @@ public record SurveyResult(
             }
         }
         return before.health().ok() == now.health().ok()
+                && (before.hosts().equals(now.hosts())
+                        || FailureDomains.of(before).equals(FailureDomains.of(now)))
                 && (!now.views().isEmpty() || hasSameRoles(before.topology(), now.topology()))
                 && before.nodes().keySet().equals(now.nodes().keySet())
                 && before.nodes().values().stream().allMatch(status -> {

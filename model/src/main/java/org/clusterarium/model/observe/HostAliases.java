@@ -1,6 +1,5 @@
 package org.clusterarium.model.observe;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -56,42 +54,12 @@ public record HostAliases(Map<String, String> ipByName) {
         return members;
     }
 
-    /** The IP address of each member that announces an alias. */
-    public Map<NodeId, String> hostsOf(Map<NodeId, NodeAddress> members) {
-        Map<NodeId, String> hosts = new TreeMap<>();
-        members.forEach((id, address) ->
-                Optional.ofNullable(ipByName.get(address.host())).ifPresent(ip -> hosts.put(id, ip)));
-        return hosts;
-    }
-
-    /** Returns the snapshot in which the host of each alias is a part of the host with its IP address. */
-    public DeploymentSnapshot mergeHosts(DeploymentSnapshot snapshot) {
-        return ipByName.isEmpty()
-                ? snapshot
-                : snapshot.withHosts(snapshot.hosts().stream()
-                        .filter(status -> !ipByName.containsKey(status.host().address()))
-                        .map(status -> withAliases(status, snapshot.hosts()))
-                        .toList());
-    }
-
-    private HostStatus withAliases(HostStatus status, List<HostStatus> all) {
-        List<NodeId> nodes = new ArrayList<>(status.nodes());
-        List<String> aliases = new ArrayList<>();
-        for (HostStatus other : all) {
-            if (status.host().address().equals(ipByName.get(other.host().address()))) {
-                nodes.addAll(other.nodes());
-                aliases.add(other.host().address());
-            }
-        }
-        return aliases.isEmpty()
-                ? status
-                : new HostStatus(
-                        status.host(),
-                        status.state(),
-                        status.sinceMicros(),
-                        nodes,
-                        status.listeners(),
-                        status.names(),
-                        Optional.of(aliases));
+    /** Returns these domains with each alias and its IP address on one machine. */
+    public FailureDomains addTo(FailureDomains given) {
+        Map<String, String> machines = new TreeMap<>(given.machines());
+        ipByName.forEach((name, ip) ->
+                Optional.ofNullable(machines.get(name)).ifPresent(machine -> machines.putIfAbsent(ip, machine)));
+        ipByName.forEach((name, ip) -> machines.putIfAbsent(name, machines.getOrDefault(ip, ip)));
+        return new FailureDomains(machines, given.zones());
     }
 }

@@ -1,8 +1,10 @@
 package org.clusterarium.model.observe;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.loss.Reading;
@@ -136,5 +138,13 @@ public record NodeObservation(
 
     public Optional<NodeId> id() {
         return self.map(ClusterNode::id);
+    }
+
+    /** The {@code availability-zone} of each of these servers that has one. */
+    public static Map<NodeId, String> zones(List<NodeObservation> answers) {
+        Map<NodeId, String> zones = new TreeMap<>();
+        answers.forEach(answer ->
+                answer.id().ifPresent(id -> answer.info().zone().ifPresent(zone -> zones.put(id, zone))));
+        return zones;
     }
 }

@@ -3,12 +3,14 @@ package org.clusterarium.model.parse;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
+import org.clusterarium.model.text.PlainText;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -33,6 +35,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param clients connected now, without replicas and links of the cluster bus
  * @param runId {@code run_id}, which is new after each start of the process; empty if unknown
  * @param masterSilentSeconds for how long a replica whose link is up has received nothing
+ * @param zone its {@code availability-zone}, which only Valkey has
  */
 public record NodeInfo(
         String version,
@@ -56,7 +59,8 @@ public record NodeInfo(
         long clients,
         Platform platform,
         String runId,
-        long masterSilentSeconds) {
+        long masterSilentSeconds,
+        Optional<String> zone) {
     /** INFO lacks this setting. A reader that knows it adds it as a field. */
     public static final String WANTED_REPLICAS = "min-replicas-to-write";
     /** INFO does not tell whether a failed snapshot stops writes. If the settings say so, a reader adds this field with the value 1. */
@@ -111,7 +115,8 @@ public record NodeInfo(
                 info.number("connected_clients").orElse(0),
                 Platform.of(info),
                 info.text("run_id").orElse(""),
-                Math.max(0, info.number("master_last_io_seconds_ago").orElse(0)));
+                Math.max(0, info.number("master_last_io_seconds_ago").orElse(0)),
+                info.text("availability_zone").map(PlainText::line).filter(zone -> !zone.isBlank()));
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -20,25 +21,31 @@ import org.clusterarium.model.topology.SlotSet;
 /**
  * The input of planners: one agreed topology (see {@link org.clusterarium.model.check.MergedView}) with additional facts.
  *
- * @param hosts the failure domain of each node; an absent node belongs to the host of its announced address
+ * @param domains the machine and the zone of each node
  * @param facts by node; absent for nodes that could not be queried
  * @param watching the Sentinels, outside a cluster
  */
 public record ClusterPicture(
         ClusterTopology topology,
-        Map<NodeId, String> hosts,
+        FailureDomains domains,
         Map<NodeId, ServerState> facts,
         SlotFigures figures,
         Watching watching) {
     public ClusterPicture {
-        hosts = Collections.unmodifiableMap(new TreeMap<>(hosts));
+
         facts = Collections.unmodifiableMap(new TreeMap<>(facts));
     }
 
     /** Creates a picture without Sentinels. */
     public ClusterPicture(
+            ClusterTopology topology, FailureDomains domains, Map<NodeId, ServerState> facts, SlotFigures figures) {
+        this(topology, domains, facts, figures, Watching.NONE);
+    }
+
+    /** Creates a picture without Sentinels and zones. */
+    public ClusterPicture(
             ClusterTopology topology, Map<NodeId, String> hosts, Map<NodeId, ServerState> facts, SlotFigures figures) {
-        this(topology, hosts, facts, figures, Watching.NONE);
+        this(topology, FailureDomains.ofMachines(hosts), facts, figures);
     }
 
     /** A picture of the topology alone. */
@@ -47,17 +54,17 @@ public record ClusterPicture(
     }
 
     public ClusterPicture with(ClusterTopology other) {
-        return new ClusterPicture(other, hosts, facts, figures, watching);
+        return new ClusterPicture(other, domains, facts, figures, watching);
     }
 
     /** Returns a copy with what the slots hold. */
     public ClusterPicture with(SlotFigures measured) {
-        return new ClusterPicture(topology, hosts, facts, measured, watching);
+        return new ClusterPicture(topology, domains, facts, measured, watching);
     }
 
     /** Returns a copy with the Sentinels that watch. */
     public ClusterPicture with(Watching sentinels) {
-        return new ClusterPicture(topology, hosts, facts, figures, sentinels);
+        return new ClusterPicture(topology, domains, facts, figures, sentinels);
     }
 
     /** The picture after an empty node has joined as a master without slots. */
@@ -65,22 +72,25 @@ public record ClusterPicture(
         if (topology.node(node.id()).isPresent()) {
             throw new RefusedException(PlanObstacle.ALREADY_MEMBER, node.id());
         }
-        Map<NodeId, String> more = new TreeMap<>(hosts);
-        more.put(node.id(), node.host());
+        String key = node.id().value();
+        FailureDomains more = new FailureDomains(
+                        Map.of(key, node.host()),
+                        node.zone().map(zone -> Map.of(key, zone)).orElse(Map.of()))
+                .over(domains);
         PlannedNode planned = new PlannedNode(node.id(), node.address(), node.host());
         return new ClusterPicture(Projection.joined(topology, planned), more, facts, figures, watching);
     }
 
     /** Returns the node's host, which is its failure domain. */
     public String hostOf(ClusterNode node) {
-        return hosts.getOrDefault(node.id(), node.address().machine());
+        return domains.machineOf(node);
     }
 
     /** Whether the Sentinel or server at this address runs on the host. */
     public boolean isOn(NodeAddress address, String host) {
-        String known = hosts.get(AddressId.of(address));
-        if (known != null) {
-            return known.equals(host);
+        Optional<String> known = domains.namedMachineOf(address);
+        if (known.isPresent()) {
+            return known.get().equals(host);
         }
         return address.machine().equals(host)
                 || topology.nodes().stream()

@@ -181,7 +181,7 @@ public final class FixPlanner {
 
     private ClusterPicture picture() {
         ClusterObservation observation = request.observation();
-        return new ClusterPicture(damage.merged, observation.hosts(), observation.facts(), SlotFigures.UNKNOWN);
+        return new ClusterPicture(damage.merged, observation.domains(), observation.facts(), SlotFigures.UNKNOWN);
     }
 
     private void addRepairs(PlanBuilder plan, UnaryOperator<List<SlotRepair.Action>> part) {

@@ -1,9 +1,14 @@
 package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -16,7 +21,7 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /**
- * Plans rolling maintenance, host by host or node by node. A host's masters fail over to replicas on other hosts, and the plan waits until the old masters follow
+ * Plans rolling maintenance, zone by zone, host by host or node by node. A host's masters fail over to replicas on other hosts, and the plan waits until the old masters follow
  * the new ones. Then the host is handed over to the user. The next host is not touched before this one's nodes are back and in sync.
  */
 public final class MaintenancePlanner {
@@ -35,14 +40,35 @@ public final class MaintenancePlanner {
     }
 
     /**
-     * @param hosts in the order of the work; empty for all that have nodes, in order of name
+     * @param hosts in the order of the work; empty for all that have nodes, by zone and name. A zone stands for its hosts
      * @param failBack whether those that are masters now shall be masters in the end
      * @param version that the servers shall have when they come back, as {@link PlanStep.VerifyRestart} has it
      * @throws RefusedException if a host has no node, a master is already down, or a master has no replica elsewhere
      */
     public static Plan plan(ClusterPicture picture, List<String> hosts, boolean failBack, String version) {
         MaintenancePlanner planner = begin(picture, version);
-        planner.hostsInOrder(hosts).forEach(planner::addHost);
+        planner.hostsInOrder(hosts).forEach(host -> planner.addHosts(host, List.of(host)));
+        planner.restartOtherSentinels(hosts);
+        return planner.end(failBack);
+    }
+
+    /**
+     * Like {@link #plan(ClusterPicture, List, boolean, String)}, but the hosts of each zone are handed over together.
+     *
+     * @throws RefusedException also if the zone of a host is unknown, or a master has no replica outside the hosts of its zone
+     */
+    public static Plan zoneByZone(ClusterPicture picture, List<String> hosts, boolean failBack, String version) {
+        MaintenancePlanner planner = begin(picture, version);
+        Map<String, List<String>> byZone = new LinkedHashMap<>();
+        for (String host : planner.hostsInOrder(hosts)) {
+            String zone = picture.domains()
+                    .zoneOfMachine(host)
+                    .orElseThrow(() -> new RefusedException(
+                            planner.allHosts().contains(host) ? PlanObstacle.NO_ZONE : PlanObstacle.EMPTY_HOST, host));
+            byZone.computeIfAbsent(zone, _ -> new ArrayList<>()).add(host);
+        }
+        byZone.forEach((zone, own) ->
+                planner.addHosts(own.containsAll(planner.hostsIn(zone)) ? zone : String.join(", ", own), own));
         planner.restartOtherSentinels(hosts);
         return planner.end(failBack);
     }
@@ -132,7 +158,20 @@ public final class MaintenancePlanner {
     }
 
     private List<String> hostsInOrder(List<String> hosts) {
-        return hosts.isEmpty() ? allHosts() : hosts;
+        return hosts.isEmpty()
+                ? allHosts()
+                : hosts.stream().flatMap(this::hostsCalled).toList();
+    }
+
+    /** The host with this name, or else the hosts of the zone with this name. */
+    private Stream<String> hostsCalled(String name) {
+        return allHosts().contains(name) || hostsIn(name).isEmpty() ? Stream.of(name) : hostsIn(name).stream();
+    }
+
+    private List<String> hostsIn(String zone) {
+        return allHosts().stream()
+                .filter(host -> picture.domains().zoneOfMachine(host).equals(Optional.of(zone)))
+                .toList();
     }
 
     private List<ClusterNode> nodesOn(String host) {
@@ -150,26 +189,33 @@ public final class MaintenancePlanner {
         picture.topology().nodes().stream()
                 .filter(node -> !node.has(NodeFlag.NOADDR))
                 .forEach(node -> hosts.add(picture.hostOf(node)));
-        return new ArrayList<>(hosts);
+        return hosts.stream()
+                .sorted(Comparator.comparing(
+                        host -> picture.domains().zoneOfMachine(host).orElse("")))
+                .toList();
     }
 
-    private void addHost(String host) {
-        List<ClusterNode> there = nodesOn(host);
+    private void addHosts(String name, List<String> hosts) {
+        List<ClusterNode> there =
+                hosts.stream().flatMap(host -> nodesOn(host).stream()).toList();
         for (ClusterNode master : there) {
             if (now.topology().isServing(master)) {
                 ClusterNode successor = FailoverPlanner.best(
-                                now, master, replica -> !now.hostOf(replica).equals(host))
-                        .orElseThrow(() -> new RefusedException(PlanObstacle.NO_HEIR_ELSEWHERE, master.id(), host));
+                                now, master, replica -> !hosts.contains(now.hostOf(replica)))
+                        .orElseThrow(() -> new RefusedException(
+                                hosts.size() == 1 ? PlanObstacle.NO_HEIR_ELSEWHERE : PlanObstacle.NO_HEIR_OUTSIDE,
+                                master.id(),
+                                name));
                 failOver(master.id(), successor.id());
             }
         }
-        handOver(host, there.stream().map(ClusterNode::id).toList());
-        restartSentinels(address -> picture.isOn(address, host), true);
+        handOver(name, there.stream().map(ClusterNode::id).toList());
+        restartSentinels(address -> hosts.stream().anyMatch(host -> picture.isOn(address, host)), true);
     }
 
     /** Restarts the Sentinels on hosts without a server, if the maintenance covers all hosts. */
     private void restartOtherSentinels(List<String> hosts) {
-        if (hosts.isEmpty() || hosts.containsAll(allHosts())) {
+        if (hostsInOrder(hosts).containsAll(allHosts())) {
             restartSentinels(address -> allHosts().stream().noneMatch(host -> picture.isOn(address, host)), false);
         }
     }

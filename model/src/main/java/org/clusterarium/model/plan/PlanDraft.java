@@ -140,6 +140,6 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
                 facts.computeIfPresent(source, (id, known) -> known.withoutKeys(id));
             }
         });
-        return new ClusterPicture(topology, picture.hosts(), facts, picture.figures());
+        return new ClusterPicture(topology, picture.domains(), facts, picture.figures());
     }
 }

@@ -47,6 +47,9 @@ public enum PlanObstacle implements ReasonCode {
     EMPTY_HOST("No node of the cluster is on {0}"),
     NO_HEIR_ELSEWHERE(
             "Master {0} on {1} has no replica on another host that could take over. If the host can stay up, restart its nodes one by one (--node-by-node)"),
+    NO_HEIR_OUTSIDE(
+            "Master {0} has no replica outside {1} that could take over. Work on one host after the other instead"),
+    NO_ZONE("The zone of {0} is unknown. Give it in the connection, or with --zone"),
     SAME_ID("Two nodes have the same id. Either both addresses lead to one node, or one is a copy of the other"),
     ONE_HOT_SLOT("A rebalance would hardly help: slot {0} alone has {1} % of the load, and a slot cannot be divided"),
     NO_WEIGHT("At least one master needs a weight above 0 to take the slots"),

@@ -6,13 +6,14 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotRange;
 
 /**
- * Chooses masters and gives each its replicas, on other hosts where possible: the first placement of {@code redis-cli --cluster create} ({@code redis-cli.c},
+ * Chooses masters and gives each its replicas, on other hosts and in other zones where possible: the first placement of {@code redis-cli --cluster create} ({@code redis-cli.c},
  * clusterManagerCommandCreate), then {@link AntiAffinity} in the place of its randomised optimiser. All left-over nodes become extra replicas, whereas redis-cli
  * assigns one per master and leaves the rest empty.
  */
@@ -62,16 +63,21 @@ public final class ReplicaPlacementPlanner {
         }
     }
 
-    /** One node of each host in turn, hosts in the order in which they first appear. */
+    /** One node of each zone in turn, and within a zone one of each host in turn. */
     private static List<Candidate> interleave(List<Candidate> nodes) {
-        Map<String, LinkedList<Candidate>> byHost = new LinkedHashMap<>();
-        nodes.forEach(node ->
-                byHost.computeIfAbsent(node.host(), host -> new LinkedList<>()).add(node));
+        return inTurns(inTurns(nodes, Candidate::host), Candidate::zone);
+    }
+
+    /** One node of each group in turn, groups in the order in which they first appear. */
+    private static List<Candidate> inTurns(List<Candidate> nodes, Function<Candidate, Object> groupOf) {
+        Map<Object, LinkedList<Candidate>> groups = new LinkedHashMap<>();
+        nodes.forEach(node -> groups.computeIfAbsent(groupOf.apply(node), _ -> new LinkedList<>())
+                .add(node));
         List<Candidate> interleaved = new ArrayList<>(nodes.size());
         while (interleaved.size() < nodes.size()) {
-            for (LinkedList<Candidate> onHost : byHost.values()) {
-                if (!onHost.isEmpty()) {
-                    interleaved.add(onHost.removeFirst());
+            for (LinkedList<Candidate> group : groups.values()) {
+                if (!group.isEmpty()) {
+                    interleaved.add(group.removeFirst());
                 }
             }
         }
@@ -119,7 +125,12 @@ public final class ReplicaPlacementPlanner {
      * @param host the failure domain: candidates with the same text fail together. redis-cli compares IP texts; labs whose hosts share one address compare host
      *     names.
      */
-    public record Candidate(NodeAddress address, String host) {
+    public record Candidate(NodeAddress address, String host, Optional<String> zone) {
+        /** Creates a candidate whose zone is unknown. */
+        public Candidate(NodeAddress address, String host) {
+            this(address, host, Optional.empty());
+        }
+
         /** A candidate whose IP text stands for its host, as redis-cli takes it. */
         public static Candidate of(NodeAddress address) {
             return new Candidate(address, address.host());

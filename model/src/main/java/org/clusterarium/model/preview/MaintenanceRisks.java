@@ -152,11 +152,12 @@ final class MaintenanceRisks {
     private List<Finding> withoutSentinels(PlanStep.HandOver work) {
         SentinelReports reports = picture.watching().reports();
         Set<String> hosts = picture.topology().nodes().stream()
-                .filter(node -> work.nodes().size() > 1 && picture.hostOf(node).equals(work.host())
-                        || work.nodes().contains(node.id()) && isOnlyServerOfHost(node))
+                .filter(node ->
+                        work.nodes().contains(node.id()) && (work.nodes().size() > 1 || isOnlyServerOfHost(node)))
                 .map(picture::hostOf)
                 .collect(Collectors.toSet());
-        SentinelReports left = reports.after(address -> hosts.stream().anyMatch(host -> picture.isOn(address, host)));
+        SentinelReports left = reports.after(address -> hosts.stream().anyMatch(host -> picture.isOn(address, host))
+                || picture.domains().zoneOf(address).equals(Optional.of(work.host())));
         List<Finding> findings = new ArrayList<>();
         for (String name : reports.masterNames()) {
             FailoverOutlook outlook = FailoverOutlook.of(left, name);
@@ -182,7 +183,7 @@ final class MaintenanceRisks {
     }
 
     private List<Finding> placement(ClusterTopology topology) {
-        return PlacementCheck.check(topology, picture::hostOf);
+        return PlacementCheck.check(topology, picture.domains());
     }
 
     private List<NodeId> lackingReplicas(ClusterTopology topology, Set<NodeId> away) {

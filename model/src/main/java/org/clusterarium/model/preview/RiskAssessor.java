@@ -14,6 +14,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -125,13 +126,19 @@ final class RiskAssessor {
     private void assessPlacement() {
         Map<NodeId, String> hosts = new TreeMap<>();
         for (PlannedNode node : plan.nodes()) {
-            hosts.put(node.id(), node.host());
+            if (picture.topology().node(node.id()).isEmpty()
+                    || picture.domains().machines().isEmpty()) {
+                hosts.put(node.id(), node.host());
+            }
         }
-        hosts.putAll(picture.hosts());
-        Set<Object> before = PlacementCheck.check(picture.topology(), node -> host(hosts, node)).stream()
+        FailureDomains domains = picture.domains().over(FailureDomains.ofMachines(hosts));
+        Set<Object> before = PlacementCheck.check(picture.topology(), domains).stream()
                 .map(this::shardKey)
                 .collect(Collectors.toSet());
-        PlacementCheck.check(after, node -> host(hosts, node)).stream()
+        PlacementCheck.check(after, domains).stream()
+
+                // a plan does not carry the zone that a new server reports
+                .filter(finding -> !(finding instanceof PlacementFinding.ZoneUnknown))
                 .filter(finding -> !before.contains(shardKey(finding)) || endangersMovedSlots(finding, before))
                 .forEach(finding -> risks.add(new Risk.Placement(finding)));
         recordCheck(RiskCheck.PLACEMENT);
@@ -154,16 +161,14 @@ final class RiskAssessor {
                 List.of(finding.getClass(), shard(master), host);
             case PlacementFinding.ReplicaBesideMaster(var master, var replica, var host) ->
                 List.of(finding.getClass(), shard(master), host);
+            case PlacementFinding.ReplicasInZoneOfMaster(var master, var zone) ->
+                List.of(finding.getClass(), shard(master), zone);
             default -> finding;
         };
     }
 
     private NodeId shard(NodeId node) {
         return picture.topology().node(node).flatMap(ClusterNode::masterId).orElse(node);
-    }
-
-    private static String host(Map<NodeId, String> hosts, ClusterNode node) {
-        return hosts.getOrDefault(node.id(), node.address().machine());
     }
 
     private void assessCoverage() {

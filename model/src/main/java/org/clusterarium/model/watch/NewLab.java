@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param port the first one of each host; 0 for the usual one
  * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster. It is written in a lesson, so it is no secret
  * @param quorum how many Sentinels must agree that a master is down; 0 for a majority
+ * @param zones into which the hosts are put in turn; 0 for none
  */
 public record NewLab(
         Kind kind,
@@ -27,11 +28,16 @@ public record NewLab(
         String title,
         int port,
         Optional<String> password,
-        int quorum) {
+        int quorum,
+        int zones) {
     /** The most masters and replicas that a lab or a simulation begins with. */
     public static final int MAX_NODES = 200;
 
     public static final int MAX_HOSTS = 100;
+
+    /** Zones are named by letters. */
+    public static final int MAX_ZONES = 26;
+
     public static final int MIN_CLUSTER_MASTERS = 3;
     public static final int MAX_MASTERS = 100;
 
@@ -65,6 +71,36 @@ public record NewLab(
         this(kind, isSimulated, hosts, masters, replicas, sentinels, timeoutMillis, seed, "", 0, Optional.empty(), 0);
     }
 
+    /** A lab without zones. */
+    public NewLab(
+            Kind kind,
+            boolean isSimulated,
+            int hosts,
+            int masters,
+            int replicas,
+            int sentinels,
+            int timeoutMillis,
+            int seed,
+            String title,
+            int port,
+            Optional<String> password,
+            int quorum) {
+        this(
+                kind,
+                isSimulated,
+                hosts,
+                masters,
+                replicas,
+                sentinels,
+                timeoutMillis,
+                seed,
+                title,
+                port,
+                password,
+                quorum,
+                0);
+    }
+
     /** What is started. */
     public enum Kind {
         CLUSTER,
@@ -88,7 +124,19 @@ public record NewLab(
     /** Returns a copy that runs in virtual time. */
     public NewLab simulated() {
         return new NewLab(
-                kind, true, hosts, masters, replicas, sentinels, timeoutMillis, seed, title, port, password, quorum);
+                kind,
+                true,
+                hosts,
+                masters,
+                replicas,
+                sentinels,
+                timeoutMillis,
+                seed,
+                title,
+                port,
+                password,
+                quorum,
+                zones);
     }
 
     /** Returns a copy with a title. */
@@ -105,7 +153,8 @@ public record NewLab(
                 name,
                 port,
                 password,
-                quorum);
+                quorum,
+                zones);
     }
 
     /** Returns a copy whose Sentinels have this quorum. */
@@ -122,6 +171,25 @@ public record NewLab(
                 title,
                 port,
                 password,
-                wanted);
+                wanted,
+                zones);
+    }
+
+    /** Returns a copy with so many zones. */
+    public NewLab inZones(int count) {
+        return new NewLab(
+                kind,
+                isSimulated,
+                hosts,
+                masters,
+                replicas,
+                sentinels,
+                timeoutMillis,
+                seed,
+                title,
+                port,
+                password,
+                quorum,
+                count);
     }
 }

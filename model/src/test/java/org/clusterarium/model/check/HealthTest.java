@@ -37,6 +37,7 @@ class HealthTest {
             AddressLost ConfigurationDiffers CopyRepeats DiskRefused ImportRepeats OperationUnfinished ReplicaMissing UnlistedMaster
             ReplicaLacksKeys ReplicaTooOld ReplicaTooSmall DownAfterShort EpochCollision FewSentinels
             FollowsOutsider Ghost HidesInfoFromSentinels InHandshake LinkDown MajorityOnOneHost
+            MajorityInOneZone OneZone ReplicasInZoneOfMaster SentinelsInOneZone
             MasterWithoutReplica MemoryAlmostFull NoFitReplica NoSentinelMajority NoSentinelQuorum NodeFailed
             NodeSuspected NotKnownToAll OneHost OutOfSentinelsReach RefusesSentinels ReplicaCopies ReplicaLags
             ReplicaLinkDown ReplicaOfNoMaster ReplicaRefusesWrites ReplicasOnHostOfMaster ReplicaSendsNoAck RestartsEmpty
@@ -55,7 +56,7 @@ class HealthTest {
             HealthState.HEALTHY,
             """
             EndpointsUnchecked EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved SettingsHidden OutsiderCopies ReplicaBesideMaster
-            ReplicasShareHost ShardLarger ShardBusier SlotsUneven ProviderFailsOver OtherProduct RaftCluster SentinelRightsHidden
+            ZoneUnknown ReplicasShareHost ShardLarger ShardBusier SlotsUneven ProviderFailsOver OtherProduct RaftCluster SentinelRightsHidden
             """);
 
     @Test

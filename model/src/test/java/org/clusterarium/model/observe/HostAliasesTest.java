@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -31,12 +32,14 @@ class HostAliasesTest {
         Map<NodeId, NodeAddress> members = HostAliases.members(pair, polled.sentinels());
         HostAliases aliases = HostAliases.of(members.values(), names -> DNS);
 
-        DeploymentSnapshot merged = aliases.mergeHosts(polled);
+        DeploymentSnapshot merged = HostGrouping.apply(polled, aliases.addTo(FailureDomains.NONE));
 
         assertThat(merged.hosts()).hasSize(1);
         assertThat(merged.hostNames()).isEqualTo(Map.of(Sample.M1, "10.0.0.1", Sample.R1, "10.0.0.1"));
         assertThat(merged.hostAt(NodeAddress.of("db1", 26379))).isEqualTo(merged.hostAt(BY_IP));
-        assertThat(aliases.hostsOf(members)).isEqualTo(Map.of(Sample.M1, "10.0.0.1"));
+        assertThat(pair.nodes())
+                .map(aliases.addTo(FailureDomains.NONE)::machineOf)
+                .containsOnly("10.0.0.1");
     }
 
     @Test

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.PlannedShard;
@@ -180,11 +182,7 @@ class CreatePlannerTest {
         Plan plan = CreatePlanner.plan(nodes, replicas, 7);
         return PlacementCheck.check(
                 Projection.after(new ClusterTopology(Shape.CLUSTER, List.of()), plan, plan.steps()),
-                member -> nodes.stream()
-                        .filter(node -> node.id().equals(member.id()))
-                        .findFirst()
-                        .orElseThrow()
-                        .host());
+                FailureDomains.ofMachines(nodes.stream().collect(Collectors.toMap(EmptyNode::id, EmptyNode::host))));
     }
 
     static List<EmptyNode> empty(List<Candidate> candidates) {

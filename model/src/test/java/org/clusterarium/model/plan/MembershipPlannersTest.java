@@ -16,6 +16,7 @@ import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServerStates;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
@@ -95,7 +96,7 @@ class MembershipPlannersTest {
             assertThat(after.node(leaving)).isEmpty();
             assertThat(after.nodes()).hasSize(topology.nodes().size() - 1);
             assertThat(after.assignedSlots()).isEqualTo(SlotSet.ALL);
-            assertThat(PlacementCheck.check(after, node -> node.address().host()))
+            assertThat(PlacementCheck.check(after, FailureDomains.NONE))
                     .noneMatch(finding ->
                             finding instanceof org.clusterarium.model.check.PlacementFinding.ReplicaOfNoMaster);
             int forget = indexOf(plan, PlanStep.Forget.class);

@@ -143,7 +143,7 @@ class OutsideClusterTest {
         assertThat(risks(picture, plan)).first().isEqualTo(new Risk.KeysDropped(MASTER, id(1), 100, 100));
         Map<NodeId, ServerState> facts = new HashMap<>(picture.facts());
         facts.put(id(1), picture.factsOf(id(1)).withoutKeys(id(1)));
-        ClusterPicture emptied = new ClusterPicture(split, picture.hosts(), facts, picture.figures());
+        ClusterPicture emptied = new ClusterPicture(split, picture.domains(), facts, picture.figures());
         assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> ReplicatePlanner.plan(emptied, MASTER, Optional.of(id(1))))
                 .withMessageContaining("has no keys");
@@ -350,7 +350,7 @@ class OutsideClusterTest {
         ClusterPicture warned = picture(split);
         Map<NodeId, ServerState> facts = new HashMap<>(warned.facts());
         facts.put(MASTER, warned.factsOf(MASTER).withoutKeys(MASTER));
-        ClusterPicture empty = new ClusterPicture(split, warned.hosts(), facts, warned.figures());
+        ClusterPicture empty = new ClusterPicture(split, warned.domains(), facts, warned.figures());
         Plan plan = ReplicatePlanner.plan(empty, MASTER, Optional.of(id(1)));
         NodeStatus written = new NodeStatus(
                 MASTER, ProcessState.UNKNOWN, true, 1, 3_000, 1_000, 0, 0, OptionalLong.empty(), true, "", false);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.plan.ClusterPicture.Watching;
 import org.clusterarium.model.preview.MoveRates;
@@ -83,7 +84,7 @@ class RepointSentinelsTest {
     private static ClusterPicture picture(Sentinels sentinels) {
         return new ClusterPicture(
                 SPLIT,
-                Map.of(),
+                FailureDomains.NONE,
                 Map.of(OLD, ServerState.UNKNOWN, MASTER, ServerState.UNKNOWN),
                 ClusterPicture.of(SPLIT).figures(),
                 Watching.by(sentinels.reports()));

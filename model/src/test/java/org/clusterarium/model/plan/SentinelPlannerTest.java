@@ -426,7 +426,7 @@ class SentinelPlannerTest {
                 Optional.empty(),
                 ClusterSettings.UNKNOWN));
         ClusterPicture picture = new ClusterPicture(
-                seen.topology(), seen.hosts(), Map.of(server(9), master), seen.figures(), seen.watching());
+                seen.topology(), seen.domains(), Map.of(server(9), master), seen.figures(), seen.watching());
         return PlanPreview.of(
                         SentinelPlanner.monitor(picture, "shop", Sentinels.server(9), 2), picture, MoveRates.DEFAULT)
                 .risks();

@@ -12,6 +12,7 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.observe.MemberViews;
@@ -78,7 +79,7 @@ final class FrozenSurvey {
             count(master, keysWanted, bytesWanted);
         }
         lab.runFor(SURVEY_MICROS);
-        Map<NodeId, String> hosts = lab.latest().hostNames();
+        FailureDomains hosts = FailureDomains.of(lab.latest());
         return new ClusterSurvey(
                 lab.nowMicros(),
                 new ClusterObservation(views, hosts, facts, epochs, configuration),

@@ -128,7 +128,7 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
             int firstPort = ownAddresses ? basePort : basePort + host * options.nodesPerHost();
             int onThisHost = (options.nodes() - host + options.hosts() - 1) / options.hosts();
             for (int i = 0; i < onThisHost; i++) {
-                nodes.add(new Candidate(NodeAddress.of(address, firstPort + i), name));
+                nodes.add(new Candidate(NodeAddress.of(address, firstPort + i), name, options.zoneOf(host)));
             }
         }
         return new LabAddresses(hosts, nodes, sentinels(options, basePort, hosts, ownAddresses));

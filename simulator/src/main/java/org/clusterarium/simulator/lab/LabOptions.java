@@ -1,13 +1,17 @@
 package org.clusterarium.simulator.lab;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.ServerVersion;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.text.RecordCodec;
+import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.watch.NewLab;
 
 /**
@@ -23,6 +27,7 @@ import org.clusterarium.model.watch.NewLab;
  * @param isFormed whether the nodes of a cluster are joined; otherwise each is empty and alone
  * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster; only if the nodes are not joined yet. It serves lessons, and is not protected
  * @param quorum of the Sentinels, 1 … their number; empty for a majority
+ * @param zones into which the hosts are put in turn, 1 … their number, and at most 26; empty for none
  */
 public record LabOptions(
         int hosts,
@@ -34,7 +39,8 @@ public record LabOptions(
         int sentinels,
         boolean isFormed,
         @RecordCodec.Added Optional<String> password,
-        @RecordCodec.Added Optional<Integer> quorum) {
+        @RecordCodec.Added Optional<Integer> quorum,
+        @RecordCodec.Added Optional<Integer> zones) {
     /** Three hosts with two nodes each at 7000 and 7001. */
     public static final LabOptions DEFAULT = new LabOptions(3, 3, 1, 7000, 5_000);
 
@@ -69,6 +75,7 @@ public record LabOptions(
                 sentinels,
                 true,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -94,6 +101,7 @@ public record LabOptions(
                 nodeTimeoutMillis >= NewLab.MIN_TIMEOUT_MILLIS && nodeTimeoutMillis <= NewLab.MAX_TIMEOUT_MILLIS,
                 "node timeout must be " + NewLab.MIN_TIMEOUT_MILLIS + " to " + NewLab.MAX_TIMEOUT_MILLIS
                         + " milliseconds, not " + nodeTimeoutMillis);
+        requireRange("zones", zones.orElse(1), 1, Math.min(hosts, NewLab.MAX_ZONES));
         requireRange("quorum", quorum.orElse(1), 1, Math.max(1, sentinels));
         require(password.isEmpty() || !isFormed, "only empty servers can begin with a password");
         require(
@@ -123,7 +131,8 @@ public record LabOptions(
                 isWatched ? Math.max(1, wanted.sentinels()) : 0,
                 wanted.kind() != NewLab.Kind.SERVERS,
                 wanted.password(),
-                Optional.of(wanted.quorum()).filter(quorum -> isWatched && quorum > 0));
+                Optional.of(wanted.quorum()).filter(quorum -> isWatched && quorum > 0),
+                Optional.of(wanted.zones()).filter(zones -> zones != 0));
     }
 
     /**
@@ -148,7 +157,8 @@ public record LabOptions(
                 "",
                 0,
                 password,
-                quorum.orElse(0));
+                quorum.orElse(0),
+                zones.orElse(0));
     }
 
     private static void require(boolean condition, String complaint) {
@@ -179,13 +189,54 @@ public record LabOptions(
     /** Returns a copy that uses ports that are free. */
     public LabOptions onFreePorts() {
         return new LabOptions(
-                hosts, masters, replicas, 0, nodeTimeoutMillis, answerAs, sentinels, isFormed, password, quorum);
+                hosts, masters, replicas, 0, nodeTimeoutMillis, answerAs, sentinels, isFormed, password, quorum, zones);
     }
 
     /** Returns a copy whose servers are empty, and do not know each other. */
     public LabOptions unformed() {
         return new LabOptions(
-                hosts, masters, replicas, basePort, nodeTimeoutMillis, answerAs, sentinels, false, password, quorum);
+                hosts,
+                masters,
+                replicas,
+                basePort,
+                nodeTimeoutMillis,
+                answerAs,
+                sentinels,
+                false,
+                password,
+                quorum,
+                zones);
+    }
+
+    /** Returns a copy with so many zones; 0 for none. */
+    public LabOptions inZones(int count) {
+        return new LabOptions(
+                hosts,
+                masters,
+                replicas,
+                basePort,
+                nodeTimeoutMillis,
+                answerAs,
+                sentinels,
+                isFormed,
+                password,
+                quorum,
+                Optional.of(count).filter(any -> any != 0));
+    }
+
+    /** The zone of the host with this number, from 0. Hosts that are added later continue the turns. */
+    public Optional<String> zoneOf(int host) {
+        return zones.map(count -> "zone-" + (char) ('a' + host % count));
+    }
+
+    /** The zones of the hosts of this lab, which are given in the order of their creation. */
+    public FailureDomains zonesOf(List<Host> all) {
+        Map<String, String> byName = new TreeMap<>();
+        for (int i = 0; i < all.size(); i++) {
+            String name = all.get(i).name();
+            zoneOf(i).ifPresent(zone -> byName.put(name, zone));
+        }
+        return new FailureDomains(Map.of(), byName);
     }
 
     /** Gives a node of this lab its password, if it has one. */

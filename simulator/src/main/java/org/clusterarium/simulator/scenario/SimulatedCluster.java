@@ -46,6 +46,11 @@ public final class SimulatedCluster {
         List<Candidate> candidates = simulation.hosts().stream()
                 .flatMap(host -> host.nodes().stream().map(node -> new Candidate(node.address(), host.name())))
                 .toList();
+        return over(simulation, candidates, replicas);
+    }
+
+    /** @param candidates all nodes of the simulation, in its order */
+    public static SimulatedCluster over(Simulation simulation, List<Candidate> candidates, int replicas) {
         return new SimulatedCluster(simulation, ClusterLayout.plan(candidates, replicas));
     }
 

@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
@@ -96,7 +97,10 @@ public final class VirtualLab implements Deployment, LabActions.Source {
                 run,
                 VirtualGateway.observer(simulation, clock, OBSERVER_SEED).countingWith(observerGateway),
                 timeline,
-                follower);
+                follower,
+                hosts -> options.scenario().stage() instanceof Scenario.NewDeployment(LabOptions shape)
+                        ? shape.zonesOf(hosts)
+                        : FailureDomains.NONE);
         actions = options.scenario().stage() instanceof Scenario.NewDeployment(LabOptions shape)
                 ? Optional.of(new LabActions(
                         shape.asRequest(OptionalLong.of(options.scenario().seed())),

@@ -131,7 +131,8 @@ interface VirtualSetup {
                                 .allMatch(node -> node.id().isPresent()),
                         limitMicros);
             }
-            return SimulatedCluster.over(simulation, options.replicas()).form(limitMicros);
+            return SimulatedCluster.over(simulation, addresses.nodes(), options.replicas())
+                    .form(limitMicros);
         }
 
         @Override

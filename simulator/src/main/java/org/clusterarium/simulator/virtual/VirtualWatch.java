@@ -15,10 +15,12 @@ import java.util.stream.Stream;
 import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.node.RedisNodeCore;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.observe.ChangeDetector;
+import org.clusterarium.model.observe.HostGrouping;
 import org.clusterarium.model.observe.LabMembers;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
@@ -31,6 +33,7 @@ import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -57,6 +60,7 @@ final class VirtualWatch {
     private final Simulation simulation;
     private final RecordedTimeline timeline;
     private final KeyFollower follower;
+    private final Function<List<Host>, FailureDomains> zones;
     private final BusTap tap;
     private final VirtualSentinels sentinels;
     private final NodeReader reader;
@@ -69,7 +73,13 @@ final class VirtualWatch {
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
     private volatile List<LabNode> nodes = List.of();
 
-    VirtualWatch(VirtualRun run, VirtualGateway observerGateway, RecordedTimeline timeline, KeyFollower follower) {
+    VirtualWatch(
+            VirtualRun run,
+            VirtualGateway observerGateway,
+            RecordedTimeline timeline,
+            KeyFollower follower,
+            Function<List<Host>, FailureDomains> zones) {
+        this.zones = zones;
         this.run = run;
         this.follower = follower;
         this.timeline = timeline;
@@ -168,7 +178,8 @@ final class VirtualWatch {
                 SnapshotAssembler.assemble(latest, answers, surroundings(), now, views),
                 sentinelReports,
                 latest.topology());
-        DeploymentSnapshot next = testimony.judge(withHiddenRefusals(polled), questions(answers));
+        DeploymentSnapshot next = testimony.judge(
+                withHiddenRefusals(HostGrouping.apply(polled, zones.apply(run.hosts()), latest)), questions(answers));
         ChangeDetector.inLab(latest, next).forEach(timeline::append);
         timeline.append(next);
         nodes = describeServers();

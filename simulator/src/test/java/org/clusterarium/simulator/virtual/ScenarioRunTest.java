@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.embeddednode.core.Effect;
 import org.clusterarium.embeddednode.protocol.bus.BusCodec;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.topology.ClusterNode;
@@ -71,7 +72,7 @@ class ScenarioRunTest {
         VirtualGateway onlooker = VirtualGateway.observer(watched.simulation(), LabClock.MANUAL, 99);
         RecordedTimeline timeline = new RecordedTimeline();
         KeyFollower follower = new KeyFollower(timeline, watched.simulation()::nowMicros, watched.operator(), onlooker);
-        VirtualWatch watch = new VirtualWatch(watched, onlooker, timeline, follower);
+        VirtualWatch watch = new VirtualWatch(watched, onlooker, timeline, follower, _ -> FailureDomains.NONE);
         watched.form(watch::start, watch.readyMicros());
         for (int i = 0; i < 16; i++) {
             watch.latest()

@@ -42,6 +42,7 @@ public final class ChaosView extends VBox {
 
     private final NetworkConditionsChoice weather;
     private final GroupsView groups;
+    private final ZoneButtons zones;
 
     private final Subscription updates;
 
@@ -54,6 +55,7 @@ public final class ChaosView extends VBox {
         activeFaults = new ActiveFaultsView(viewModel.lab(), messages);
         weather = new NetworkConditionsChoice(messages, viewModel.lab()::inject);
         groups = new GroupsView(viewModel.lab(), messages);
+        zones = new ZoneButtons(viewModel.lab(), messages);
         weather.getChildren().add(groups.opener());
         getStyleClass().add("chaos");
         getStylesheets()
@@ -76,7 +78,7 @@ public final class ChaosView extends VBox {
 
         // parts that appear and disappear go below the buttons, so that the buttons do not move
 
-        getChildren().setAll(head, weather, groups, activeFaults, obstacleLine, fork);
+        getChildren().setAll(head, zones, weather, groups, activeFaults, obstacleLine, fork);
         // where there is too little room, the panel is scrolled instead of cut off
         setMinHeight(USE_PREF_SIZE);
         updates = Subscription.combine(
@@ -108,6 +110,8 @@ public final class ChaosView extends VBox {
 
         List<HostControl> hosts = isLab ? viewModel.hosts().get() : List.of();
         groups.show(hosts);
+        zones.show(hosts);
+        zones.setDisable(obstacle.isPresent());
         activeFaults.show(hosts, obstacle.isEmpty());
         String help = !viewModel.displaced().get()
                 ? "failBack.nothing"

@@ -171,8 +171,12 @@ final class FindingActions {
                     .anyMatch(master -> master.isUsable() && master.slots().isEmpty()) ->
                 openWizard(WizardKind.REBALANCE, Optional.empty());
             case PlacementFinding.FewMasters _ -> Optional.of(FindingAction.Wizard.ADD_MASTER);
-            case PlacementFinding.OneHost _ -> openWizard(WizardKind.ADD_NODE, Optional.empty());
-            case PlacementFinding.MajorityOnOneHost _ -> openWizard(WizardKind.FAILOVER, Optional.empty());
+            case PlacementFinding.ZoneUnknown _ -> Optional.empty();
+            case PlacementFinding.ReplicasInZoneOfMaster f -> moveReplicaOf(f.master());
+            case PlacementFinding.OneHost _, PlacementFinding.OneZone _ ->
+                openWizard(WizardKind.ADD_NODE, Optional.empty());
+            case PlacementFinding.MajorityOnOneHost _, PlacementFinding.MajorityInOneZone _ ->
+                openWizard(WizardKind.FAILOVER, Optional.empty());
             case PlacementFinding.ReplicasOnHostOfMaster f -> moveReplicaOf(f.master());
             case PlacementFinding.ReplicaOfNoMaster _,
                     PlacementFinding.ReplicaBesideMaster _,

@@ -326,6 +326,13 @@ final class ReportWriter {
             ConfigurationCheck.PARAMETERS.size(),
             silent
         };
+        if (area == Area.PLACEMENT
+                && diagnosis
+                        .observation()
+                        .filter(known -> known.domains().spansZones(merged))
+                        .isPresent()) {
+            return new AreaLine(area, Condition.FINE, name, texts.get("area.PLACEMENT.zones"));
+        }
         if (area == Area.REPLICATION && silent > 0) {
             return new AreaLine(area, Condition.WARNING, name, texts.get("area.REPLICATION.silent", numbers));
         }

@@ -62,12 +62,17 @@ public final class WhatIfView extends VBox {
         coverage.setOnAction(event -> viewModel.chooseFullCoverage(coverage.isSelected()));
         duration = new ForecastView(durations, Messages.of(ForecastView.class, "Forecast", texts.locale()));
         TabStops.join(hosts);
-        getChildren().setAll(head, hosts, verdict, duration, forecast, answers, coverage, coverageSourceNote);
+        ZonesView zones = new ZonesView(viewModel, texts);
+        getChildren().setAll(head, zones, hosts, verdict, duration, forecast, answers, coverage, coverageSourceNote);
         updates = Subscription.combine(
                 viewModel.choices().subscribe(this::showHosts),
                 viewModel
                         .pauseSeconds()
                         .subscribe(any -> showHosts(viewModel.choices().get())),
+                viewModel.zones().subscribe(_ -> zones.show()),
+                viewModel.choices().subscribe(_ -> zones.show()),
+                viewModel.pauseSeconds().subscribe(_ -> zones.show()),
+                viewModel.showsHostDamage().subscribe(_ -> zones.show()),
                 viewModel.outlook().subscribe(this::showForecast),
                 viewModel.coverageSource().subscribe(this::showCoverageSource),
                 viewModel.hasSlots().subscribe(any -> showControls()),

@@ -20,6 +20,7 @@ import org.clusterarium.model.check.LossForecast;
 import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNames;
@@ -67,6 +68,7 @@ public final class WhatIfViewModel {
             new ReadOnlyObjectWrapper<>(CoverageSource.ASSUMED);
     private final ReadOnlyObjectWrapper<List<HostChoice>> choices = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<Outlook>> outlook = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<List<ZoneChoice>> zones = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyIntegerWrapper timeoutMillis = new ReadOnlyIntegerWrapper(DEFAULT_TIMEOUT_MILLIS);
     private final ReadOnlyBooleanWrapper hasSlots = new ReadOnlyBooleanWrapper(true);
     private final ReadOnlyBooleanWrapper isExternal = new ReadOnlyBooleanWrapper();
@@ -175,6 +177,34 @@ public final class WhatIfViewModel {
         compute();
     }
 
+    /** Every zone, in order of name. */
+    public ReadOnlyObjectProperty<List<ZoneChoice>> zones() {
+        return zones.getReadOnlyProperty();
+    }
+
+    /** Whether the loss of any one zone would cost no more than the pause of a failover. */
+    public boolean survivesAnyZone() {
+        return FailureDomains.of(snapshot).spansZones(snapshot.topology())
+                && zones.get().stream().allMatch(zone -> zone.alone().compareTo(Outlook.Damage.PAUSE) <= 0);
+    }
+
+    /** Whether the whole zone dies in the forecast. */
+    public boolean isChosen(ZoneChoice zone) {
+        return chosenHosts.containsAll(zone.hosts()) && chosenNodes.containsAll(zone.nodes());
+    }
+
+    /** Lets a zone die in the forecast, or live again. */
+    public void toggleZone(ZoneChoice zone) {
+        if (isChosen(zone)) {
+            chosenHosts.removeAll(zone.hosts());
+            chosenNodes.removeAll(zone.nodes());
+        } else {
+            chosenHosts.addAll(zone.hosts());
+            chosenNodes.addAll(zone.nodes());
+        }
+        compute();
+    }
+
     /** Lets a node die in the forecast, or live again. */
     public void toggleNode(NodeId id) {
         if (!chosenNodes.remove(id)) {
@@ -275,6 +305,7 @@ public final class WhatIfViewModel {
                     .toList();
             made.add(new HostChoice(name, forecaster.damage(alone, Set.of(name)), chosenHosts.contains(name), on));
         }
+        zones.set(ZoneChoice.of(snapshot, dead, forecaster));
         choices.set(made);
         boolean isAnyChosen = !chosenHosts.isEmpty() || !chosenNodes.isEmpty();
         outlook.set(

@@ -146,6 +146,7 @@ public final class FindingWords {
             case PlacementFinding.MasterWithoutReplica f -> f.getClass();
             case MembershipFinding.NodeFailed f -> f.getClass();
             case MembershipFinding.NotAsked f -> f.getClass();
+            case PlacementFinding.ReplicasInZoneOfMaster f -> List.of(f.getClass(), f.zone());
             case PlacementFinding.ReplicasOnHostOfMaster f -> List.of(f.getClass(), f.host());
             default -> finding;
         };

@@ -70,7 +70,7 @@ final class Damage {
                         ClusterSettings.UNKNOWN)));
         return new ClusterSurvey(
                 whole.timeMicros(),
-                new ClusterObservation(seen.views(), seen.hosts(), facts, seen.currentEpochs(), seen.configuration()),
+                new ClusterObservation(seen.views(), seen.domains(), facts, seen.currentEpochs(), seen.configuration()),
                 whole.picture(),
                 whole.holdings(),
                 List.of());
@@ -84,7 +84,7 @@ final class Damage {
         facts.remove(SampleDeployment.HOST02_6382);
         return new ClusterSurvey(
                 whole.timeMicros(),
-                new ClusterObservation(seen.views(), seen.hosts(), facts, seen.currentEpochs(), seen.configuration()),
+                new ClusterObservation(seen.views(), seen.domains(), facts, seen.currentEpochs(), seen.configuration()),
                 whole.picture(),
                 whole.holdings(),
                 List.of());
@@ -100,7 +100,7 @@ final class Damage {
                         seen.views().stream()
                                 .filter(view -> !view.observer().equals(node))
                                 .toList(),
-                        seen.hosts(),
+                        seen.domains(),
                         seen.facts(),
                         seen.currentEpochs(),
                         seen.configuration()),
@@ -160,7 +160,7 @@ final class Damage {
         ClusterObservation seen = hole.observation();
         return new ClusterSurvey(
                 hole.timeMicros(),
-                new ClusterObservation(views, seen.hosts(), seen.facts(), epochs, configuration),
+                new ClusterObservation(views, seen.domains(), seen.facts(), epochs, configuration),
                 hole.picture(),
                 hole.holdings(),
                 List.of(new Trouble(

@@ -117,7 +117,7 @@ class DoctorViewModelTest {
         });
         port.showing(new ClusterSurvey(
                 seen.timeMicros(),
-                new ClusterObservation(told.views(), told.hosts(), told.facts(), epochs, settings),
+                new ClusterObservation(told.views(), told.domains(), told.facts(), epochs, settings),
                 seen.picture(),
                 seen.holdings(),
                 seen.troubles()));

@@ -209,7 +209,7 @@ class HealthViewModelTest {
                         NodeInfo.parse("connected_slaves:1\r\nslave0:ip=10.0.0.9,port=65536,state=online\r\n"), false));
         port.showing(new ClusterSurvey(
                 usual.timeMicros(),
-                new ClusterObservation(seen.views(), seen.hosts(), facts, seen.currentEpochs(), seen.configuration()),
+                new ClusterObservation(seen.views(), seen.domains(), facts, seen.currentEpochs(), seen.configuration()),
                 usual.picture(),
                 usual.holdings(),
                 usual.troubles()));
@@ -249,7 +249,7 @@ class HealthViewModelTest {
                 seen.timeMicros(),
                 new ClusterObservation(
                         told.views(),
-                        told.hosts(),
+                        told.domains(),
                         told.facts(),
                         told.currentEpochs(),
                         Map.of(SampleDeployment.HOST01_6381, Map.of("min-replicas-to-write", number))),

@@ -88,7 +88,7 @@ class StagedPlanViewModelTest {
         Map<NodeId, ServerState> empty = new TreeMap<>(full.picture().facts());
         empty.replaceAll((node, facts) -> ServerState.UNKNOWN);
         ClusterPicture before =
-                new ClusterPicture(full.picture().topology(), full.picture().hosts(), empty, SlotFigures.UNKNOWN);
+                new ClusterPicture(full.picture().topology(), full.picture().domains(), empty, SlotFigures.UNKNOWN);
         port.showing(
                 new ClusterSurvey(full.timeMicros(), full.observation(), before, full.holdings(), full.troubles()));
         staged.stageSlots(SOME, HOST02_6381);

@@ -88,7 +88,7 @@ class WhatIfViewModelTest {
                 survey.timeMicros(),
                 new ClusterObservation(
                         seen.views(),
-                        seen.hosts(),
+                        seen.domains(),
                         seen.facts(),
                         Map.of(),
                         Map.of(HOST01_6381, Map.of("cluster-require-full-coverage", "no"))),

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.operation.preflight.DamagedClusterException;
@@ -21,6 +22,8 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings.Verification;
+import org.clusterarium.model.deployment.DomainLines;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.FindingWords;
@@ -139,6 +142,19 @@ public abstract class ServerCommand extends BaseCommand {
                 "The program finds published ports by itself."
             })
     private List<String> addresses = new ArrayList<>();
+
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE=ADDRESSES",
+            description =
+                    "Put these addresses or machines into a zone, as in a=10.0.0.1,10.0.0.2. Can be repeated. The default is the availability-zone of Valkey.")
+    private List<String> zones = new ArrayList<>();
+
+    @Option(
+            names = "--machine",
+            paramLabel = "NAME=ADDRESSES",
+            description = "Say that these addresses share a machine, as containers do. Can be repeated.")
+    private List<String> machines = new ArrayList<>();
 
     /** Only {@code --help} shows the help, because {@code -h} is the host here. */
     @SuppressWarnings("UnusedVariable") // picocli acts on it
@@ -263,14 +279,15 @@ public abstract class ServerCommand extends BaseCommand {
             throw usageError("Name a node of the deployment (host:port, a redis:// URI, -h and -p) or --connection.");
         }
         ConnectionSettings settings = new ConnectionSettings(
-                saved == null ? seeds.get(0).hostAndPort() : saved,
-                ConnectionLabel.NONE,
-                seeds,
-                user.isEmpty() ? parsed.user() : user,
-                tls(parsed.encrypted()),
-                tunnel(),
-                map(),
-                List.of());
+                        saved == null ? seeds.get(0).hostAndPort() : saved,
+                        ConnectionLabel.NONE,
+                        seeds,
+                        user.isEmpty() ? parsed.user() : user,
+                        tls(parsed.encrypted()),
+                        tunnel(),
+                        map(),
+                        List.of())
+                .with(new FailureDomains(names("--machine", machines), names("--zone", zones)));
         return new ConnectionRequest(
                         Optional.ofNullable(saved),
                         settings,
@@ -386,6 +403,13 @@ public abstract class ServerCommand extends BaseCommand {
     protected final SshSettings ssh(String where, String login) {
         return SshSettings.parse(login, sshKey)
                 .orElseThrow(() -> usageError(where + " needs [USER@]HOST[:PORT], without a password."));
+    }
+
+    private static Map<String, String> names(String option, List<String> values) {
+        return DomainLines.parse(
+                values,
+                _ -> option + " needs NAME=ADDRESS,ADDRESS. A name has letters, digits, dots and hyphens.",
+                address -> option + " gives " + address + " two names.");
     }
 
     private AddressMap map() {

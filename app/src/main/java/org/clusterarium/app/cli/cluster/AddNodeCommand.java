@@ -88,14 +88,15 @@ public final class AddNodeCommand extends SlotMoveCommand {
                 });
         EmptyNode empty;
         try {
-            empty = cluster.candidates().ask(cluster.topology(), address, environment::hostOf);
+            empty = cluster.candidates()
+                    .ask(cluster.topology(), address, environment.domainsOfNewcomers(cluster.session()));
         } catch (RefusedException refused) {
             if (asReplica
                     && cluster.topology().has(Capability.BUS)
                     && HOLDS_DATA.contains(refused.reason().what())) {
                 return AddNodePlanner.asReplicaAgain(
                         cluster.picture(),
-                        cluster.candidates().askReturning(address, environment::hostOf),
+                        cluster.candidates().askReturning(address, environment.domainsOfNewcomers(cluster.session())),
                         master.map(cluster::node),
                         discard);
             }

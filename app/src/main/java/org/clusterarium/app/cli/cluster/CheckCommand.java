@@ -22,6 +22,7 @@ import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.engine.session.SettledCheck;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.AclRights;
@@ -101,27 +102,28 @@ public final class CheckCommand extends ServerCommand {
         }
         FindingWords words =
                 FindingWords.forTerminal(topology, session.sentinels().addresses(), Locale.ENGLISH);
+        List<Finding> findings = HealthRules.findings(evidence);
+        // an accepted risk leaves the state healthy, but is a risk still
+        boolean survivesZone = session.completeDomains().spansZones(topology)
+                && (topology.has(Capability.SLOTS) || !session.sentinels().isEmpty())
+                && findings.stream().allMatch(finding -> finding.state() == HealthState.HEALTHY);
         HealthReport report = HealthReport.of(
-                        HealthRules.findings(evidence),
-                        troubles,
-                        topology,
-                        session.gateway().routes(),
-                        suppression,
-                        words)
+                        findings, troubles, topology, session.gateway().routes(), suppression, words)
                 .withEarlierFindings(check.firstFindings());
         console.printResult(
                 () -> nodes.document(report.document(finding -> slots(finding, topology))),
-                () -> report.print(console, () -> nodes.print(console), healthy(session, topology)));
+                () -> report.print(console, () -> nodes.print(console), healthy(session, topology, survivesZone)));
         return report.exitCode();
     }
 
-    private static String healthy(Session session, ClusterTopology topology) {
+    private static String healthy(Session session, ClusterTopology topology, boolean survivesZone) {
+        String zones = survivesZone ? " Any one zone can fail." : "";
         if (!topology.has(Capability.SLOTS)) {
             // a master does not list a replica whose link is down, so some servers may not have been found
-            return "All servers that were found answer, and all replicas are linked to their masters.";
+            return "All servers that were found answer, and all replicas are linked to their masters." + zones;
         }
         return (Membership.of(session.views()).gaps().isEmpty() ? "All nodes agree. All " : "All ") + HashSlot.COUNT
-                + " slots covered.";
+                + " slots covered." + zones;
     }
 
     private static HealthReport.SlotDetails slots(Finding finding, ClusterTopology topology) {

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
 /** {@code cluster create}. */
 @Command(
         name = "create",
-        description = "Creates a cluster of empty servers. Replicas are placed on other hosts than their masters.")
+        description =
+                "Creates a cluster of empty servers. Replicas are placed on other hosts and in other zones than their masters.")
 public final class CreateCommand extends OperationCommand {
     @Parameters(paramLabel = "HOST:PORT", arity = "1..*", description = "The empty servers.")
     private List<String> nodes = List.of();
@@ -77,7 +78,7 @@ public final class CreateCommand extends OperationCommand {
     protected PreviewedPlan plan(Surveyed cluster) {
         JoinCandidates candidates = cluster.candidates();
         List<EmptyNode> empty = request(nodes).seeds().stream()
-                .map(node -> candidates.ask(node, environment::hostOf))
+                .map(node -> candidates.ask(node, environment.domainsOfNewcomers(cluster.session())))
                 .toList();
         return cluster.with(CreatePlanner.plan(empty, replicas, seed));
     }

@@ -33,7 +33,6 @@ import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.PlanWords;
 import picocli.CommandLine.Command;
@@ -140,7 +139,8 @@ public final class FixCommand extends OperationCommand.Throttled {
             return cluster.with(plan.plan(), notes);
         }
         List<EmptyNode> returning = strangers.stream()
-                .map(stranger -> cluster.candidates().askReturning(stranger.address(), NodeAddress::host))
+                .map(stranger -> cluster.candidates()
+                        .askReturning(stranger.address(), environment.domainsOfNewcomers(cluster.session())))
                 .toList();
         return cluster.with(AddNodePlanner.asReplicasAgain(cluster.picture(), returning, plan.plan()), notes);
     }

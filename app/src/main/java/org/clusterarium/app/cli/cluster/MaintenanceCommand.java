@@ -22,7 +22,7 @@ public final class MaintenanceCommand extends OperationCommand {
             names = "--host",
             paramLabel = "HOST",
             split = ",",
-            description = "Hosts in this order (default: all). Can be repeated.")
+            description = "Hosts or zones in this order (default: all). Can be repeated.")
     private List<String> hosts = List.of();
 
     @Option(names = "--fail-back", description = "Restore the current masters at the end.")
@@ -32,6 +32,9 @@ public final class MaintenanceCommand extends OperationCommand {
             names = "--node-by-node",
             description = "Work on one server after the other, replicas first. Use this for upgrades.")
     private boolean nodeByNode;
+
+    @Option(names = "--zone-by-zone", description = "Work on all hosts of a zone at once.")
+    private boolean zoneByZone;
 
     @Option(
             names = "--to-version",
@@ -45,6 +48,9 @@ public final class MaintenanceCommand extends OperationCommand {
 
     @Override
     protected ConnectionRequest servers() {
+        if (nodeByNode && zoneByZone) {
+            throw usageError("Use either --node-by-node or --zone-by-zone.");
+        }
         if (!version.isEmpty()) {
             version = ReportedVersion.typed(version)
                     .orElseThrow(() -> usageError(
@@ -55,6 +61,9 @@ public final class MaintenanceCommand extends OperationCommand {
 
     @Override
     protected PreviewedPlan plan(Surveyed cluster) {
+        if (zoneByZone) {
+            return cluster.with(MaintenancePlanner.zoneByZone(cluster.picture(), hosts, failBack, version));
+        }
         return cluster.with(
                 nodeByNode
                         ? MaintenancePlanner.nodeByNode(cluster.picture(), hosts, failBack, version)

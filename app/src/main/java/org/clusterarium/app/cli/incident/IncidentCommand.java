@@ -26,7 +26,7 @@ import org.clusterarium.app.engine.storage.AtomicFile;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.report.Report;
-import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
+import org.clusterarium.model.deployment.HistorySource;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.history.History;

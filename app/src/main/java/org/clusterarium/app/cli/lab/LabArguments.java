@@ -13,6 +13,12 @@ public final class LabArguments {
             description = "Number of hosts. Each has one master (default ${DEFAULT-VALUE}).")
     private int hosts;
 
+    @Option(
+            names = "--zones",
+            paramLabel = "N",
+            description = "Put the hosts into this many zones, in turn (default: none).")
+    private int zones;
+
     @Option(names = "--replicas", paramLabel = "N", description = "Replicas per master (default 1; with --sentinel 2).")
     private @Nullable Integer replicas;
 
@@ -66,12 +72,13 @@ public final class LabArguments {
         boolean hasSentinels = useSentinels || sentinels != null;
         LabOptions usual = hasSentinels ? LabOptions.SENTINELS : LabOptions.DEFAULT;
         return new LabOptions(
-                hosts,
-                hasSentinels ? masters : Math.max(3, hosts),
-                replicas == null ? usual.replicas() : replicas,
-                basePort == null ? usual.basePort() : basePort,
-                nodeTimeoutMillis,
-                answerAs,
-                sentinels != null ? sentinels : hasSentinels ? hosts : 0);
+                        hosts,
+                        hasSentinels ? masters : Math.max(3, hosts),
+                        replicas == null ? usual.replicas() : replicas,
+                        basePort == null ? usual.basePort() : basePort,
+                        nodeTimeoutMillis,
+                        answerAs,
+                        sentinels != null ? sentinels : hasSentinels ? hosts : 0)
+                .inZones(zones);
     }
 }

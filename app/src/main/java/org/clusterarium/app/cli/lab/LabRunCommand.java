@@ -6,13 +6,17 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.clusterarium.app.cli.base.BaseCommand;
 import org.clusterarium.app.engine.session.FreePorts;
 import org.clusterarium.app.launch.TrainingCommands;
 import org.clusterarium.app.launch.WindowLauncher;
+import org.clusterarium.model.deployment.DomainLines;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.text.OperatingSystem;
 import org.clusterarium.model.text.ShellText;
@@ -116,7 +120,20 @@ public final class LabRunCommand extends BaseCommand {
                         : "",
                 first.address().host(),
                 first.address().port());
+        if (options.zones().isPresent()) {
+            // other programs know a host by its address, which all hosts may share
+            Map<String, String> zones = new TreeMap<>();
+            Stream.concat(lab.nodes().stream(), lab.sentinels().stream())
+                    .forEach(node -> zoneOf(node, lab, options)
+                            .ifPresent(zone -> zones.put(node.address().hostAndPort(), zone)));
+            out.println("Tell other commands the zones with: --zone "
+                    + DomainLines.text(zones).replace(" ", "").replace("\n", " --zone "));
+        }
         out.println("Ctrl-C ends it.");
+    }
+
+    private static Optional<String> zoneOf(LabNode node, EmbeddedLab lab, LabOptions options) {
+        return options.zonesOf(lab.hosts()).zoneOfMachine(node.host().name());
     }
 
     private static void print(PrintWriter out, LabNode node, String kind) {
@@ -146,8 +163,12 @@ public final class LabRunCommand extends BaseCommand {
                 TimeUnit.NANOSECONDS.toMillis(nanos),
                 options.nodeTimeoutMillis(),
                 transport instanceof LabTls tls ? Optional.of(tls.authority()) : Optional.empty(),
-                lab.nodes().stream().map(Node::of).toList(),
-                lab.sentinels().stream().map(Node::of).toList());
+                lab.nodes().stream()
+                        .map(node -> Node.of(node, zoneOf(node, lab, options)))
+                        .toList(),
+                lab.sentinels().stream()
+                        .map(node -> Node.of(node, zoneOf(node, lab, options)))
+                        .toList());
     }
 
     record Document(
@@ -158,10 +179,10 @@ public final class LabRunCommand extends BaseCommand {
             List<Node> nodes,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Node> sentinels) {}
 
-    record Node(NodeId id, String hostName, String host, int port, int busPort) {
-        static Node of(LabNode node) {
+    record Node(NodeId id, String hostName, Optional<String> zone, String host, int port, int busPort) {
+        static Node of(LabNode node, Optional<String> zone) {
             NodeAddress address = node.address();
-            return new Node(node.id(), node.host().name(), address.host(), address.port(), address.busPort());
+            return new Node(node.id(), node.host().name(), zone, address.host(), address.port(), address.busPort());
         }
     }
 

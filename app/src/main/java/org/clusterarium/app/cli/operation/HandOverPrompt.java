@@ -81,11 +81,12 @@ final class HandOverPrompt implements OperationListener {
                 .flatMap(id -> plan.node(id).stream())
                 .map(node -> node.address().hostAndPort())
                 .collect(Collectors.joining(", "));
+        boolean isHost = plan.nodes().stream().anyMatch(node -> node.host().equals(work.host()));
         // the host of a single node may still run masters
         return turn
                 + (work.nodes().size() == 1
                         ? "Work on " + nodes + " now. It is not a master. Start it again, then press Enter."
-                        : "Work on host " + work.host() + " now: " + nodes
+                        : "Work on " + (isHost ? "host " : "") + work.host() + " now: " + nodes
                                 + ". No master is among these nodes. Start them again, then press Enter.");
     }
 

@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.lab.LabArguments;
-import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.monitor.lab.RunCopy;
 import org.clusterarium.app.engine.monitor.lab.TwinMaker;
 import org.clusterarium.app.engine.session.ConnectionRequest;
@@ -27,6 +26,7 @@ import org.clusterarium.app.launch.WindowLauncher;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.observe.HostGrouping;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.SnapshotAssembler;
@@ -112,7 +112,7 @@ public abstract class SimulationCommand extends ServerCommand {
                 session.sentinels().with(survey.picture().watching().reports().trials()),
                 ClusterTopology.EMPTY);
         return TwinMaker.of(
-                new HostResolver(Time.REAL).mergeHosts(snapshot),
+                HostGrouping.apply(snapshot, survey.picture().domains()),
                 survey.observation().configuration(),
                 roundTrips(session));
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.time.Time;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.observe.HostAliases;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -69,17 +69,16 @@ public final class HostResolver {
                 time::startNative);
     }
 
-    /** Returns the snapshot with one host for each machine. */
-    public DeploymentSnapshot mergeHosts(DeploymentSnapshot snapshot) {
-        return aliases(HostAliases.members(snapshot.topology(), snapshot.sentinels())
-                        .values())
-                .mergeHosts(snapshot);
-    }
-
-    /** Returns the IP address of each server and Sentinel that announces an alias. */
-    public Map<NodeId, String> hostsOf(ClusterTopology servers, SentinelReports sentinels) {
-        Map<NodeId, NodeAddress> members = HostAliases.members(servers, sentinels);
-        return aliases(members.values()).hostsOf(members);
+    /**
+     * Completes what is known about machines and zones, for polls and surveys alike.
+     *
+     * @param reported the {@code availability-zone} of each server that has one
+     */
+    public FailureDomains complete(
+            FailureDomains given, ClusterTopology servers, SentinelReports sentinels, Map<NodeId, String> reported) {
+        return aliases(HostAliases.members(servers, sentinels).values())
+                .addTo(given)
+                .withReported(servers, reported);
     }
 
     /** Whether both addresses have the same port, and the same host or a common IP address. */

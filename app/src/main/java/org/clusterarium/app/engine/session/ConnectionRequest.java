@@ -59,14 +59,15 @@ public record ConnectionRequest(
     /** Returns a copy with another login. */
     public ConnectionRequest as(String user, Optional<Path> file, boolean asks) {
         ConnectionSettings changed = new ConnectionSettings(
-                settings.name(),
-                settings.label(),
-                settings.seeds(),
-                user,
-                settings.tls(),
-                settings.ssh(),
-                settings.addressMap(),
-                settings.lastKnown());
+                        settings.name(),
+                        settings.label(),
+                        settings.seeds(),
+                        user,
+                        settings.tls(),
+                        settings.ssh(),
+                        settings.addressMap(),
+                        settings.lastKnown())
+                .with(settings.domains());
         return new ConnectionRequest(saved, changed, seeds, file, asks, other, sentinels);
     }
 

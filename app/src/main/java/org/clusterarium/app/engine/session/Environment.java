@@ -30,6 +30,7 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
@@ -92,7 +93,8 @@ public record Environment(
                 saved.suppression(),
                 saved.listing(),
                 saved.sentinelUser(),
-                login(saved, given));
+                login(saved, given),
+                given.domains().over(saved.domains()));
     }
 
     /** What was saved about the password holds only for the saved user. */
@@ -102,9 +104,9 @@ public record Environment(
                 .withCommand(command.isEmpty() ? saved.login().command() : command);
     }
 
-    /** The host of a server, as the unit that fails together. The hosts of a lab may share an IP address. */
-    public String hostOf(NodeAddress server) {
-        return border.map(lab -> lab.hostOf(server)).orElse(server.host());
+    /** The machines and zones of servers that are no members yet. The hosts of a lab may share an IP address. */
+    public FailureDomains domainsOfNewcomers(Session session) {
+        return border.map(LabBorder::domains).orElseGet(session.domains());
     }
 
     /** The connections that the window has saved. */

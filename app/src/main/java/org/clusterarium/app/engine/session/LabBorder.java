@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.monitor.lab.LabTunnel;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.Lab;
-import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -32,8 +32,8 @@ public final class LabBorder {
     }
 
     /** The name of the host on which a server of the lab runs. */
-    String hostOf(NodeAddress server) {
-        return LabNode.hostAt(lab.nodes(), server);
+    FailureDomains domains() {
+        return FailureDomains.ofLab(lab.nodes());
     }
 
     /** @throws IllegalArgumentException if the server is not of the lab */

@@ -19,6 +19,7 @@ import org.clusterarium.app.engine.operation.run.OperationRunner;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.ProbeReport;
@@ -151,7 +152,7 @@ public final class RestartTrial implements OperationListener {
     private static Plan plan(DeploymentSnapshot shown) {
         ClusterPicture picture = new ClusterPicture(
                 shown.topology(),
-                shown.hostNames(),
+                FailureDomains.of(shown),
                 ClusterObservation.serversOf(shown),
                 SlotFigures.UNKNOWN,
                 Watching.by(shown.sentinels()));

@@ -2,12 +2,12 @@ package org.clusterarium.app.engine.session;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
@@ -25,6 +25,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SeedText;
@@ -56,6 +57,7 @@ import org.jspecify.annotations.Nullable;
  * @param troubles of those that did not
  * @param troublesNow the same at any later time, of all servers
  * @param watching the Sentinels, if there are any
+ * @param domains the machines and zones that the servers do not report themselves
  */
 public record Session(
         ServerGateway gateway,
@@ -63,7 +65,8 @@ public record Session(
         List<NodeObservation> answers,
         List<Trouble> troubles,
         Supplier<List<Trouble>> troublesNow,
-        SentinelLookup watching)
+        SentinelLookup watching,
+        Supplier<FailureDomains> domains)
         implements AutoCloseable {
     /** Nodes need a moment to learn of a change. Only a problem that lasts longer counts. */
     public static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -103,7 +106,7 @@ public record Session(
                         .filter(node -> !addresses().contains(node))
                         .toList())
                 .of(addresses(), watching.known());
-        return new Session(gateway, secrets, observations, troubles, troublesNow, watching);
+        return new Session(gateway, secrets, observations, troubles, troublesNow, watching, domains);
     }
 
     /** Asks the known nodes again, and also these further nodes. */
@@ -129,7 +132,13 @@ public record Session(
                 new Survey(gateway.forPolling(), gateway.routes(), Time.REAL).of(nodes, watching.known());
         MappedSurvey survey = new MappedSurvey(observations, gateway.routes(), AddressMap.EMPTY);
         return new Session(
-                gateway, secrets, observations, survey.missed(troublesNow.get(), nodes), troublesNow, watching);
+                gateway,
+                secrets,
+                observations,
+                survey.missed(troublesNow.get(), nodes),
+                troublesNow,
+                watching,
+                domains);
     }
 
     /** Nodes that answered, but belong to another cluster, or to none. */
@@ -166,7 +175,13 @@ public record Session(
         }
         return new Inspector(gateway.forPolling(), gateway.routes(), Time.REAL)
                 .watchedBy(sentinels())
-                .of(answers, Map.of(), measures);
+                .of(answers, domains.get(), measures);
+    }
+
+    /** The machine and the zone of each server and Sentinel. */
+    public FailureDomains completeDomains() {
+        return new HostResolver(Time.REAL)
+                .complete(domains.get(), topology(), sentinels(), NodeObservation.zones(answers));
     }
 
     /** The views of all nodes, merged. */

@@ -115,7 +115,13 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             List<NodeAddress> expected = Stream.concat(seeds.stream(), survey.unvisited(settings.addressMap()).stream())
                     .toList();
             return new Session(
-                    gateway, secrets, answers, survey.missed(troubles.now(), expected), troubles::now, sentinels);
+                    gateway,
+                    secrets,
+                    answers,
+                    survey.missed(troubles.now(), expected),
+                    troubles::now,
+                    sentinels,
+                    settings::domains);
         } catch (IOException | RuntimeException e) {
             gateway.close();
             throw e;

@@ -16,11 +16,12 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
-import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
 import org.clusterarium.model.deployment.ConnectionSettings.Listing;
 import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.FailureDomains;
+import org.clusterarium.model.deployment.HistorySource;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
@@ -31,6 +32,8 @@ import tools.jackson.databind.JsonNode;
  * A saved connection in the settings file, without secrets. Reading is lenient: what cannot be understood is left out.
  *
  * @param passwords which passwords it needs
+ * @param machines the name of the machine for each address that has one
+ * @param zones the name of the zone for each address or machine that has one
  * @param lastKnown the addresses of its nodes when it was last connected
  * @param connects whether the program connects to it at startup
  * @param history the address of the source of its history
@@ -48,6 +51,8 @@ record ConnectionJson(
         Ssh ssh,
         @JsonInclude(NON_EMPTY) String socks5,
         List<Route> addressMap,
+        @JsonInclude(NON_EMPTY) Map<String, String> machines,
+        @JsonInclude(NON_EMPTY) Map<String, String> zones,
         @JsonInclude(NON_EMPTY) List<NodeAddress> lastKnown,
         @JsonInclude(NON_EMPTY) Map<String, String> acceptedRisks,
         String group,
@@ -92,6 +97,8 @@ record ConnectionJson(
                 saved.addressMap().entries().stream()
                         .map(one -> new Route(one.announced(), one.reachable(), one.node()))
                         .toList(),
+                saved.domains().machines(),
+                saved.domains().zones(),
                 saved.lastKnown(),
                 saved.suppression().risks(),
                 saved.listing().group(),
@@ -122,7 +129,8 @@ record ConnectionJson(
                                 one.path("connects").asBoolean(true),
                                 new HistorySource(one.path("history").asString(""))),
                         one.path("sentinelUser").asString(""),
-                        login(one)));
+                        login(one),
+                        new FailureDomains(names(one.path("machines")), names(one.path("zones")))));
             }
         }
         return connections;
@@ -164,6 +172,15 @@ record ConnectionJson(
         risks.properties()
                 .forEach(risk -> reasons.put(risk.getKey(), risk.getValue().asString("")));
         return new AlarmSuppression(reasons, workUntil.asLong(0));
+    }
+
+    private static Map<String, String> names(JsonNode byAddress) {
+        Map<String, String> names = new TreeMap<>();
+        byAddress
+                .properties()
+                .forEach(entry -> names.put(entry.getKey(), entry.getValue().asString("")));
+        names.values().removeIf(name -> name.isEmpty() || !NodeAddress.isHost(name));
+        return names;
     }
 
     private static TlsSettings tls(JsonNode json) {

@@ -217,6 +217,8 @@ public final class WizardForms {
                 request.hosts(),
                 host -> id(host.name()),
                 host -> new Label(texts.get("host", host.name(), host.masters(), host.replicas())));
+        form.check("byZone", request.byZone());
+        form.showFieldWhile("byZone", request.offersZones());
         form.check("failBack", request.failBack());
         form.sentence("explain");
     }

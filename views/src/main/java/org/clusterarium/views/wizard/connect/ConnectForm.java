@@ -1,6 +1,7 @@
 package org.clusterarium.views.wizard.connect;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
@@ -13,11 +14,13 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
-import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
 import org.clusterarium.model.deployment.ConnectionSettings.Listing;
 import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.DomainLines;
+import org.clusterarium.model.deployment.FailureDomains;
+import org.clusterarium.model.deployment.HistorySource;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
@@ -50,6 +53,8 @@ public final class ConnectForm {
     private final StringProperty sshPassword = new SimpleStringProperty("");
     private final StringProperty proxy = new SimpleStringProperty("");
     private final StringProperty addressMap = new SimpleStringProperty("");
+    private final StringProperty zones = new SimpleStringProperty("");
+    private final StringProperty machines = new SimpleStringProperty("");
     private AddressMap knownAddresses = AddressMap.EMPTY;
     private ConnectionSettings filled = ConnectionSettings.to("", List.of());
 
@@ -82,6 +87,8 @@ public final class ConnectForm {
         sshKeyFile.set(server.keyFile());
         knownHostsFile.set(server.knownHostsFile());
         sshPassword.set("");
+        zones.set(DomainLines.text(settings.domains().zones()));
+        machines.set(DomainLines.text(settings.domains().machines()));
         knownAddresses = settings.addressMap();
         addressMap.set(AddressMapText.of(knownAddresses));
     }
@@ -145,6 +152,7 @@ public final class ConnectForm {
                         sshSettings(),
                         AddressMapText.parse(addressMap.get(), knownAddresses, texts),
                         lastKnown(parsed.seeds()))
+                .with(new FailureDomains(names("machines", machines), names("zones", zones)))
                 .withSentinelUser(sentinelUser.get().strip())
                 .with(Login.NONE.withCommand(passwordCommand.get().strip()))
                 .with(new Listing(group.get().strip(), true, historySource()));
@@ -158,6 +166,13 @@ public final class ConnectForm {
                         .toList()
                         .equals(typed.stream().map(NodeAddress::hostAndPort).toList());
         return isSame ? filled.lastKnown() : List.of();
+    }
+
+    private Map<String, String> names(String field, StringProperty lines) {
+        return DomainLines.parse(
+                lines.get().lines().toList(),
+                number -> texts.get("problem." + field, number),
+                address -> texts.get("problem." + field + ".twice", address));
     }
 
     private HistorySource historySource() {
@@ -290,5 +305,15 @@ public final class ConnectForm {
     /** The address map, as lines of {@code announced = reachable}. */
     public StringProperty addressMap() {
         return addressMap;
+    }
+
+    /** Lines of {@code zone = addresses}. */
+    public StringProperty zones() {
+        return zones;
+    }
+
+    /** Lines of {@code machine = addresses}. */
+    public StringProperty machines() {
+        return machines;
     }
 }

@@ -172,13 +172,9 @@ public final class ConnectView extends StackPane {
         detail(
                 more.and(viewModel.form().ssh().not()),
                 form.text("proxy", new TextField(), viewModel.form().proxy()));
-        FormArea map = new FormArea();
-        map.prefRowCountProperty()
-                .bind(viewModel
-                        .form()
-                        .addressMap()
-                        .map(text -> Math.clamp(text.lines().count(), MIN_MAP_ROWS, MAX_MAP_ROWS)));
-        detail(more, form.text("map", map, viewModel.form().addressMap()));
+        lines(more, "map", viewModel.form().addressMap());
+        lines(more, "zones", viewModel.form().zones());
+        lines(more, "machines", viewModel.form().machines());
         detail(more, form.text("history", new TextField(), viewModel.form().history()));
         showWhile(more, form.check("save", viewModel.save()));
     }
@@ -237,6 +233,13 @@ public final class ConnectView extends StackPane {
     }
 
     /** Shows a field only while its section is switched on. */
+    private void lines(ObservableValue<Boolean> section, String name, StringProperty value) {
+        FormArea area = new FormArea();
+        area.prefRowCountProperty()
+                .bind(value.map(text -> Math.clamp(text.lines().count(), MIN_MAP_ROWS, MAX_MAP_ROWS)));
+        detail(section, form.text(name, area, value));
+    }
+
     private static void detail(ObservableValue<Boolean> section, Label field) {
         showWhile(section, field, field.getLabelFor());
     }

@@ -1,5 +1,6 @@
 package org.clusterarium.views.wizard.maintenance;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +13,8 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.MaintenancePlanner;
@@ -40,6 +43,8 @@ public final class MaintenanceViewModel extends WizardRequest {
 
     private final MultiChoice<HostOption> hosts = new MultiChoice<>(HostOption::name, this::changed);
     private final BooleanProperty failBack = new SimpleBooleanProperty(true);
+    private final BooleanProperty byZone = new SimpleBooleanProperty();
+    private final BooleanProperty hasZones = new SimpleBooleanProperty();
     private final ObjectProperty<Purpose> purpose = new SimpleObjectProperty<>(Purpose.HOST);
     private final StringProperty version = new SimpleStringProperty("");
     private Optional<String> wanted;
@@ -49,7 +54,7 @@ public final class MaintenanceViewModel extends WizardRequest {
     public MaintenanceViewModel(Optional<String> wanted, Locale language) {
         super("maintenance", 1, Messages.of(MaintenanceViewModel.class, "Maintenance", language));
         this.wanted = wanted;
-        watch(failBack, purpose, version);
+        watch(failBack, byZone, purpose, version);
         // failing back costs another failover of each master, which is only worth it after work on hosts
         purpose.subscribe((before, after) -> failBack.set(after == Purpose.HOST));
     }
@@ -66,7 +71,12 @@ public final class MaintenanceViewModel extends WizardRequest {
                             before.masters() + (node.isMaster() ? 1 : 0),
                             before.replicas() + (node.isMaster() ? 0 : 1)));
         }
-        hosts.offer(List.copyOf(known.values()));
+        FailureDomains domains = surveyed.picture().domains();
+        hasZones.set(domains.spansZones(surveyed.picture().topology()));
+        hosts.offer(known.values().stream()
+                .sorted(Comparator.comparing(
+                        host -> domains.zoneOfMachine(host.name()).orElse("")))
+                .toList());
         if (!isFilled && known.size() == 1) {
             // with a single host, go server by server: no replica could take over while the whole host is down
             hosts.ticked(known.values().iterator().next()).set(true);
@@ -84,6 +94,7 @@ public final class MaintenanceViewModel extends WizardRequest {
     protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
         List<String> chosen = hosts.chosen().stream().map(HostOption::name).toList();
         boolean back = failBack.get();
+        boolean together = byZone.get() && hasZones.get();
         boolean single = purpose.get() != Purpose.HOST;
         String typed = purpose.get() == Purpose.VERSION ? version.get().strip() : "";
         String wantedVersion = ReportedVersion.typed(typed).orElse("");
@@ -94,7 +105,9 @@ public final class MaintenanceViewModel extends WizardRequest {
                 ? missing()
                 : planned(() -> single
                         ? MaintenancePlanner.nodeByNode(surveyed.picture(), chosen, back, wantedVersion)
-                        : MaintenancePlanner.plan(surveyed.picture(), chosen, back));
+                        : together
+                                ? MaintenancePlanner.zoneByZone(surveyed.picture(), chosen, back, "")
+                                : MaintenancePlanner.plan(surveyed.picture(), chosen, back));
     }
 
     @Override
@@ -119,6 +132,16 @@ public final class MaintenanceViewModel extends WizardRequest {
     /** Whether to fail back, so that the current masters are masters again at the end. */
     public BooleanProperty failBack() {
         return failBack;
+    }
+
+    /** Whether the chosen hosts of each zone are handed over together. */
+    public BooleanProperty byZone() {
+        return byZone;
+    }
+
+    /** Whether {@link #byZone} applies. */
+    public ObservableValue<Boolean> offersZones() {
+        return hasZones.and(purpose.isEqualTo(Purpose.HOST));
     }
 
     private static String addressOf(String name, WizardSubject surveyed) {

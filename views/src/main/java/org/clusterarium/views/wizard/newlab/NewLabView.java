@@ -48,6 +48,8 @@ public final class NewLabView extends StackPane {
                         this::hint,
                         viewModel.kind(),
                         viewModel.simulated(),
+                        viewModel.hosts(),
+                        viewModel.zones(),
                         viewModel.masters(),
                         viewModel.replicas(),
                         viewModel.sentinels(),
@@ -83,6 +85,8 @@ public final class NewLabView extends StackPane {
     private String hint() {
         if (viewModel.nodes() > NewLab.MAX_NODES) {
             return texts.get("hint.tooMany", viewModel.nodes(), NewLab.MAX_NODES);
+        } else if (viewModel.hasTooManyZones()) {
+            return texts.get("hint.zones", viewModel.hosts().get());
         } else if (viewModel.isQuorumTooHigh()) {
             return texts.get("hint.quorum", viewModel.sentinels().get());
         }
@@ -94,6 +98,7 @@ public final class NewLabView extends StackPane {
 
     private void addFields() {
         number("hosts", viewModel.hosts(), 1, NewLab.MAX_HOSTS);
+        number("zones", viewModel.zones(), 0, NewLab.MAX_ZONES);
         Spinner<Integer> masters = number("masters", viewModel.masters(), 1, NewLab.MAX_MASTERS);
         range(masters).minProperty().bind(viewModel.minMasters());
         masters.disableProperty().bind(viewModel.kind().isEqualTo(NewLab.Kind.REPLICATION));

@@ -22,6 +22,7 @@ public final class NewLabViewModel {
     private final IntegerProperty hosts = new SimpleIntegerProperty();
     private final ReadOnlyIntegerWrapper minMasters = new ReadOnlyIntegerWrapper();
     private final ReadOnlyIntegerWrapper minSentinels = new ReadOnlyIntegerWrapper();
+    private final IntegerProperty zones = new SimpleIntegerProperty();
     private final IntegerProperty masters = new SimpleIntegerProperty();
     private final IntegerProperty replicas = new SimpleIntegerProperty();
     private final IntegerProperty sentinels = new SimpleIntegerProperty();
@@ -46,6 +47,7 @@ public final class NewLabViewModel {
 
     private void fill(NewLab usual) {
         hosts.set(usual.hosts());
+        zones.set(usual.zones());
         masters.set(usual.masters());
         replicas.set(usual.replicas());
         sentinels.set(usual.sentinels());
@@ -72,7 +74,7 @@ public final class NewLabViewModel {
 
     /** Starts the lab and closes the dialog, unless it has too many nodes or too few Sentinels. */
     public void start() {
-        if (nodes() > NewLab.MAX_NODES || isQuorumTooHigh()) {
+        if (nodes() > NewLab.MAX_NODES || isQuorumTooHigh() || hasTooManyZones()) {
             return;
         }
         open.set(false);
@@ -85,6 +87,7 @@ public final class NewLabViewModel {
                         sentinels.get(),
                         timeoutMillis.get(),
                         seed.get())
+                .inZones(zones.get())
                 .withQuorum(quorum.get() == NewLab.majority(sentinels.get()) ? 0 : quorum.get()));
     }
 
@@ -113,6 +116,15 @@ public final class NewLabViewModel {
 
     public IntegerProperty hosts() {
         return hosts;
+    }
+
+    /** The number of zones; 0 for none. */
+    public IntegerProperty zones() {
+        return zones;
+    }
+
+    boolean hasTooManyZones() {
+        return zones.get() > hosts.get();
     }
 
     public IntegerProperty masters() {

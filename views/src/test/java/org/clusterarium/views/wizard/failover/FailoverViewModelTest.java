@@ -68,7 +68,7 @@ class FailoverViewModelTest {
         ClusterSurvey seen = SampleOperations.survey(now, twoReplicas);
         ClusterPicture picture = new ClusterPicture(
                 twoReplicas,
-                seen.picture().hosts(),
+                seen.picture().domains(),
                 Map.of(stale, at(stale, 3_000), newest, at(newest, 170_000)),
                 SlotFigures.UNKNOWN);
         bench.operations()
@@ -104,7 +104,7 @@ class FailoverViewModelTest {
                 full,
                 holding(1_000, linked));
         ClusterSurvey seen = SampleOperations.survey(now, twoReplicas);
-        ClusterPicture picture = new ClusterPicture(twoReplicas, seen.picture().hosts(), facts, SlotFigures.UNKNOWN);
+        ClusterPicture picture = new ClusterPicture(twoReplicas, seen.picture().domains(), facts, SlotFigures.UNKNOWN);
         bench.operations()
                 .showing(new ClusterSurvey(
                         seen.timeMicros(), seen.observation(), picture, seen.holdings(), seen.troubles()));

@@ -58,7 +58,7 @@ class MaintenanceViewModelTest {
     @Test
     void aSingleHostIsHandedOverNodeByNode() {
         ClusterSurvey three = SampleOperations.survey(bench.moment().snapshot().get());
-        Map<NodeId, String> one = new TreeMap<>(three.picture().hosts());
+        Map<NodeId, String> one = new TreeMap<>(bench.moment().snapshot().get().hostNames());
         one.replaceAll((node, host) -> "host01");
         bench.operations()
                 .showing(new ClusterSurvey(

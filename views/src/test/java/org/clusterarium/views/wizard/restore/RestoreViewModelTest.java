@@ -22,7 +22,7 @@ class RestoreViewModelTest {
         return new ClusterSurvey(
                 survey.timeMicros(),
                 survey.observation(),
-                new ClusterPicture(picture.topology(), picture.hosts(), Map.of(), picture.figures()),
+                new ClusterPicture(picture.topology(), picture.domains(), Map.of(), picture.figures()),
                 survey.holdings(),
                 survey.troubles());
     }

@@ -22,6 +22,7 @@ import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.storage.OwnerOnly;
 import org.clusterarium.app.engine.storage.ProcessLock;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Period;
@@ -120,7 +121,7 @@ final class DeploymentRecorder {
                         now.answers(node.id()),
                         now.health().ok()))
                 .toList();
-        return List.of(servers, sentinels, now.services());
+        return List.of(servers, sentinels, now.services(), FailureDomains.of(now));
     }
 
     /** Writes what is new, unless another process records this deployment. */

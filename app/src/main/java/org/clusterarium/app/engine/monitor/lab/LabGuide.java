@@ -1,14 +1,15 @@
 package org.clusterarium.app.engine.monitor.lab;
 
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
@@ -16,11 +17,9 @@ import org.clusterarium.model.lesson.LabActions;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
-import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 
 /**
@@ -72,19 +71,11 @@ record LabGuide(
     }
 
     @Override
-    public Map<NodeId, String> hosts() {
-        Map<NodeId, String> hosts = new LinkedHashMap<>();
-        lab.nodes().forEach(node -> hosts.put(node.id(), node.host().name()));
-        sentinelProcesses
-                .get()
-                .forEach(
-                        one -> hosts.put(AddressId.of(one.address()), one.host().name()));
-        return hosts;
-    }
-
-    @Override
-    public String hostOf(NodeAddress address) {
-        return LabNode.hostAt(lab.nodes(), address);
+    public FailureDomains domains() {
+        return FailureDomains.ofLab(Stream.concat(lab.nodes().stream(), sentinelProcesses.get().stream())
+                        .toList())
+                .over(new FailureDomains(
+                        Map.of(), FailureDomains.of(shown.get()).zones()));
     }
 
     @Override

@@ -95,6 +95,7 @@ public final class LabSession implements AutoCloseable {
                 time,
                 this::surroundings);
         cluster.watchedBy(this::sentinelReports);
+        cluster.placedBy(() -> options.zonesOf(lab.hosts()));
         cluster.offer(new SessionConsole(gateway));
         quiet = new Quiet(lab.nowMicros());
         lab.timeline().setOnEvent(this::onLabEvent);

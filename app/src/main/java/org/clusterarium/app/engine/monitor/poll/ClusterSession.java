@@ -17,12 +17,14 @@ import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.observe.ChangeDetector;
+import org.clusterarium.model.observe.HostGrouping;
 import org.clusterarium.model.observe.Question;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.Surroundings;
@@ -76,6 +78,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private volatile Consumer<Boolean> onTouch = isUntouched -> {};
     private volatile Supplier<SentinelReports> sentinels = () -> SentinelReports.EMPTY;
     private volatile BooleanSupplier isHidden = () -> false;
+    private volatile Supplier<FailureDomains> domains = () -> FailureDomains.NONE;
     private volatile Supplier<String> name;
 
     /**
@@ -149,6 +152,20 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     /** Adds the reports of the Sentinels to each further snapshot. */
     public void watchedBy(Supplier<SentinelReports> reports) {
         sentinels = reports;
+    }
+
+    /** Sets the source of the machines and zones that the servers do not report themselves. It is asked at each poll and survey, and must not block. */
+    public void placedBy(Supplier<FailureDomains> source) {
+        domains = source;
+    }
+
+    public FailureDomains givenDomains() {
+        return domains.get();
+    }
+
+    /** The {@code availability-zone} that each server has reported last. */
+    public Map<NodeId, String> reportedZones() {
+        return poller.zones();
     }
 
     /** Sets the source of the errors with which servers refuse the polls. */
@@ -326,7 +343,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         }
         DeploymentSnapshot linked = withObstacles(polled).withLinks(polls.links());
         DeploymentSnapshot snapshot =
-                judge(resolver.mergeHosts(SentinelViews.withSentinels(linked, sentinels.get(), latest.topology())));
+                judge(onMachines(SentinelViews.withSentinels(linked, sentinels.get(), latest.topology())));
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())
                 : ChangeDetector.inLab(latest, snapshot);
@@ -337,5 +354,12 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         latest = snapshot;
         listener.accept(snapshot);
         first.complete(snapshot);
+    }
+
+    private DeploymentSnapshot onMachines(DeploymentSnapshot polled) {
+        return HostGrouping.apply(
+                polled,
+                resolver.complete(domains.get(), polled.topology(), polled.sentinels(), poller.zones()),
+                latest);
     }
 }

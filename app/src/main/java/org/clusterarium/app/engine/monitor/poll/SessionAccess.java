@@ -16,6 +16,7 @@ import org.clusterarium.app.engine.monitor.survey.Survey;
 import org.clusterarium.app.engine.time.Time;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
@@ -73,11 +74,13 @@ public record SessionAccess(
         /** Adds the route to a future member that is reachable at another address than it announces. */
         void reachedAt(AddressMap.Entry route);
 
-        /** Returns the host, that is the failure domain, of each node. For missing nodes, the host of their address applies. */
-        Map<NodeId, String> hosts();
+        /** Returns the machines and zones that the servers do not report themselves, also of servers that are no members. */
+        FailureDomains domains();
 
-        /** Returns the host, that is the failure domain, of the server at an address. It need not be a member. */
-        String hostOf(NodeAddress address);
+        /** Returns the {@code availability-zone} that each server has reported last. */
+        default Map<NodeId, String> reportedZones() {
+            return Map.of();
+        }
 
         /** Returns the latest reports of the Sentinels that monitor the masters. */
         SentinelReports sentinels();
@@ -116,9 +119,9 @@ public record SessionAccess(
     public ClusterSurvey survey(Set<Measure> measures, SurveyProgress progress) {
         return new Inspector(gateway.forPolling(), guide.routes(), time)
                 .watchedBy(guide.sentinels())
-                .recalling(guide.polled().topology())
+                .recalling(guide.polled().topology(), guide.reportedZones())
                 .recalling(readOnly)
                 .withProgress(progress)
-                .at(guide.nodes(), guide.hosts(), measures);
+                .at(guide.nodes(), guide.domains(), measures);
     }
 }

@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.monitor.poll;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,6 +88,7 @@ public final class TopologyPoller implements AutoCloseable {
     private volatile BooleanSupplier isHidden = () -> false;
     private volatile DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private volatile Consumer<Span> onHeartbeat = _ -> {};
+    private volatile Map<NodeId, String> zones = Map.of();
     private volatile boolean closed;
     private volatile boolean resting;
     private volatile boolean noticesHangs;
@@ -316,6 +318,15 @@ public final class TopologyPoller implements AutoCloseable {
         List<NodeObservation> seen = plan.lens().apply(answered);
         snapshot = SnapshotAssembler.assemble(snapshot, seen, surroundings.get(), timeMicros, views);
         questions = sent.behind(snapshot, seen, plan);
+        Map<NodeId, String> reported = new HashMap<>(zones);
+        reported.keySet().removeIf(id -> !snapshot.nodes().containsKey(id) || snapshot.answers(id));
+        reported.putAll(NodeObservation.zones(seen));
+        zones = Map.copyOf(reported);
+    }
+
+    /** The {@code availability-zone} of each server that has one. A silent server keeps its last. */
+    Map<NodeId, String> zones() {
+        return zones;
     }
 
     private CompletableFuture<?> ask(NodeAddress address, PollTurns.Question question) {

@@ -34,6 +34,7 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
@@ -138,6 +139,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                 () -> Surroundings.REMOTE);
         cluster.setTroubleSupplier(listeners.troubles()::now);
         cluster.watchedBy(watch::latest);
+        cluster.placedBy(settings::domains);
         cluster.onSnapshot(this::onSnapshot);
         SessionAccess place = new SessionAccess(gateway, logins.servers(), new Guide(), time);
         this.work = worker.map(maker -> maker.on(place));
@@ -446,13 +448,13 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         }
 
         @Override
-        public Map<NodeId, String> hosts() {
-            return Map.of();
+        public FailureDomains domains() {
+            return cluster.givenDomains();
         }
 
         @Override
-        public String hostOf(NodeAddress address) {
-            return address.machine();
+        public Map<NodeId, String> reportedZones() {
+            return cluster.reportedZones();
         }
 
         @Override

@@ -37,6 +37,7 @@ import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClientEndpoint;
 import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.OldNames;
@@ -82,6 +83,7 @@ public final class Inspector {
     private SentinelReports sentinels = SentinelReports.EMPTY;
     private SurveyProgress progress = SurveyProgress.NONE;
     private volatile int nodes;
+    private Map<NodeId, String> polledZones = Map.of();
     private ClusterTopology polled = ClusterTopology.EMPTY;
     private Optional<ReadOnlyPeriods> readOnly = Optional.empty();
 
@@ -102,9 +104,10 @@ public final class Inspector {
         return this;
     }
 
-    /** Adds what the polls of a session know about the roles of servers that no longer answer. */
-    public Inspector recalling(ClusterTopology known) {
+    /** Adds what the polls of a session know about the roles and zones of servers that no longer answer. */
+    public Inspector recalling(ClusterTopology known, Map<NodeId, String> zones) {
         polled = known;
+        polledZones = zones;
         return this;
     }
 
@@ -131,16 +134,16 @@ public final class Inspector {
      * Surveys all nodes that can be found from the seeds.
      *
      * @param seeds reachable addresses
-     * @param hosts the host (failure domain) of each node, as far as it is known
+     * @param given the machines and zones that the servers do not report themselves
      * @param measures what to measure per slot
      * @throws IllegalStateException if no node answers
      */
-    public ClusterSurvey at(List<NodeAddress> seeds, Map<NodeId, String> hosts, Set<Measure> measures) {
-        return of(new Survey(queries, routes, time).recalling(polled).of(seeds, sentinels), hosts, measures);
+    public ClusterSurvey at(List<NodeAddress> seeds, FailureDomains given, Set<Measure> measures) {
+        return of(new Survey(queries, routes, time).recalling(polled).of(seeds, sentinels), given, measures);
     }
 
     /** Surveys nodes that have just been found. */
-    public ClusterSurvey of(List<NodeObservation> answers, Map<NodeId, String> hosts, Set<Measure> measures) {
+    public ClusterSurvey of(List<NodeObservation> answers, FailureDomains given, Set<Measure> measures) {
         List<NodeView> views = MemberViews.of(answers);
         if (views.isEmpty()) {
             boolean isLockedOut =
@@ -180,12 +183,15 @@ public final class Inspector {
                                             .put(one.node(), keys)),
                             () -> silent.add(one.node()));
         }
-        Map<NodeId, String> machines = hosts.isEmpty() ? new HostResolver(time).hostsOf(merged, sentinels) : hosts;
+        Map<NodeId, String> zones = new TreeMap<>(polledZones);
+        zones.keySet().removeAll(facts.keySet());
+        zones.putAll(NodeObservation.zones(answers));
+        FailureDomains domains = new HostResolver(time).complete(given, merged, sentinels, zones);
         SlotHoldings counted = new SlotHoldings(holdings, silent);
         return new ClusterSurvey(
                         time.nowMicros(),
-                        new ClusterObservation(views, machines, facts, epochs, configuration),
-                        new ClusterPicture(merged, machines, facts, figures(merged, details)),
+                        new ClusterObservation(views, domains, facts, epochs, configuration),
+                        new ClusterPicture(merged, domains, facts, figures(merged, details)),
                         counted.withCopies(new CopiedSlots(queries, answers, counted).find()),
                         troublesOfMembers(answers, merged))
                 .with(sentinels.isEmpty() ? sentinels : sentinels.with(promotionChecks(answers, facts)));

@@ -3,11 +3,11 @@ package org.clusterarium.app.engine.monitor.survey;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -55,18 +55,16 @@ public final class JoinCandidates {
      */
     public void requireEmpty(Plan plan) {
         for (PlannedNode node : plan.nodes()) {
-            if (!ask(routes.reachable(node.address()), known -> node.host())
-                    .id()
-                    .equals(node.id())) {
+            if (!ask(routes.reachable(node.address()), FailureDomains.NONE).id().equals(node.id())) {
                 throw new RefusedException(Drift.ANOTHER_NODE, node.address().hostAndPort());
             }
         }
     }
 
-    /** Checks a server that is to join the given deployment, which may be a cluster or not. Refuses it like {@link #ask(NodeAddress, Function)}. */
-    public EmptyNode ask(ClusterTopology others, NodeAddress address, Function<NodeAddress, String> hostOf) {
+    /** Checks a server that is to join the given deployment, which may be a cluster or not. Refuses it like {@link #ask(NodeAddress, FailureDomains)}. */
+    public EmptyNode ask(ClusterTopology others, NodeAddress address, FailureDomains domains) {
         if (!others.has(Capability.BUS)) {
-            return askServer(address, hostOf);
+            return askServer(address, domains);
         }
         // the advice for a node of another cluster is CLUSTER RESET, which would harm this one
         ClusterTopology view = view(address, address.hostAndPort());
@@ -76,17 +74,17 @@ public final class JoinCandidates {
                 .ifPresent(member -> {
                     throw new RefusedException(PlanObstacle.ALREADY_MEMBER, member.id());
                 });
-        return ask(address, hostOf);
+        return ask(address, domains);
     }
 
     /**
      * Checks that a server is an empty cluster node, and describes it for a plan.
      *
      * @param address the address at which it is reachable
-     * @param hostOf maps an address of the cluster's network to its host (failure domain)
+     * @param domains by the addresses of the cluster's network
      * @throws RefusedException if it does not answer, is no cluster node, knows other nodes, owns slots or holds keys
      */
-    public EmptyNode ask(NodeAddress address, Function<NodeAddress, String> hostOf) {
+    public EmptyNode ask(NodeAddress address, FailureDomains domains) {
         String where = address.hostAndPort();
         ClusterNode self = requireAlone(where, view(address, where));
         if (!self.slots().isEmpty()) {
@@ -99,7 +97,7 @@ public final class JoinCandidates {
         if (keys.value() > 0) {
             throw new RefusedException(PlanObstacle.NOT_EMPTY, where, keys.value());
         }
-        return newcomer(address, self, hostOf);
+        return newcomer(address, self, domains);
     }
 
     /**
@@ -107,26 +105,33 @@ public final class JoinCandidates {
      *
      * @throws RefusedException if it does not answer, is no cluster node or knows other nodes
      */
-    public EmptyNode askReturning(NodeAddress address, Function<NodeAddress, String> hostOf) {
+    public EmptyNode askReturning(NodeAddress address, FailureDomains domains) {
         String where = address.hostAndPort();
-        return newcomer(address, requireAlone(where, view(address, where)), hostOf);
+        return newcomer(address, requireAlone(where, view(address, where)), domains);
     }
 
-    private EmptyNode newcomer(NodeAddress address, ClusterNode self, Function<NodeAddress, String> hostOf) {
+    private EmptyNode newcomer(NodeAddress address, ClusterNode self, FailureDomains domains) {
         String where = address.hostAndPort();
         NodeAddress known = announced(address, self.address());
         if (!known.hostAndPort().equals(where)) {
             found.accept(new AddressMap.Entry(Optional.of(self.id()), known, address.withoutBus()));
         }
-        return new EmptyNode(self.id(), known, hostOf.apply(known));
+        return new EmptyNode(
+                self.id(),
+                known,
+                domains.machineOf(known),
+                domains.zoneOf(known)
+                        .or(() -> reply(address, "INFO", "server")
+                                .text()
+                                .flatMap(text -> NodeInfo.parse(text).zone())));
     }
 
     /**
-     * As {@link #ask(NodeAddress, Function)}, for servers outside a cluster.
+     * As {@link #ask(NodeAddress, FailureDomains)}, for servers outside a cluster.
      *
      * @throws RefusedException if it does not answer, is a cluster node, has a master or replicas, or holds keys
      */
-    private EmptyNode askServer(NodeAddress address, Function<NodeAddress, String> hostOf) {
+    private EmptyNode askServer(NodeAddress address, FailureDomains domains) {
         String where = address.hostAndPort();
         NodeReply infoReply = reply(address, "INFO");
         if (infoReply instanceof NodeReply.Unreachable lost) {
@@ -157,7 +162,11 @@ public final class JoinCandidates {
                 found.accept(new AddressMap.Entry(Optional.of(AddressId.of(known)), known, address.withoutBus()));
             }
         }
-        return new EmptyNode(AddressId.of(known), known, hostOf.apply(known));
+        return new EmptyNode(
+                AddressId.of(known),
+                known,
+                domains.machineOf(known),
+                domains.zoneOf(known).or(figures::zone));
     }
 
     private ClusterTopology view(NodeAddress address, String where) {

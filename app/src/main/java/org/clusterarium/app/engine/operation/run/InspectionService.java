@@ -123,7 +123,11 @@ record InspectionService(
     public CompletionStage<EmptyNode> candidate(NodeAddress address) {
         return askOutsider(address, () -> {
             session.gateway().logInAsUsual(address);
-            return newcomers().ask(MergedView.of(MemberViews.of(session.pollAll())), address, session.guide()::hostOf);
+            return newcomers()
+                    .ask(
+                            MergedView.of(MemberViews.of(session.pollAll())),
+                            address,
+                            session.guide().domains());
         });
     }
 

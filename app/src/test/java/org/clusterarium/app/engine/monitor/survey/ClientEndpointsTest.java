@@ -3,7 +3,6 @@ package org.clusterarium.app.engine.monitor.survey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,6 +13,7 @@ import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
@@ -49,7 +49,7 @@ class ClientEndpointsTest {
             public void close() {}
         };
         return HealthCheck.check(new Inspector(gateway, AddressMap.EMPTY, Time.REAL)
-                .at(List.of(NodeAddress.of(reachedAt, 7001)), Map.of(), Set.of())
+                .at(List.of(NodeAddress.of(reachedAt, 7001)), FailureDomains.NONE, Set.of())
                 .observation());
     }
 

@@ -14,6 +14,7 @@ import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
@@ -199,7 +200,8 @@ class InspectorTest {
     }
 
     private static ClusterSurvey look(ServerGateway gateway, List<NodeAddress> seeds, Set<Measure> measures) {
-        return new Inspector(gateway.forPolling(), AddressMap.EMPTY, Time.REAL).at(seeds, Map.of(), measures);
+        return new Inspector(gateway.forPolling(), AddressMap.EMPTY, Time.REAL)
+                .at(seeds, FailureDomains.NONE, measures);
     }
 
     private static ServerGateway observer() {

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.step.RecordedRun.Disturbance;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -101,7 +101,7 @@ class StepTranscriptsTest {
         List<PlanStep> sentinelFailover() {
             ClusterPicture picture = new ClusterPicture(
                     now(),
-                    Map.of(),
+                    FailureDomains.NONE,
                     ClusterObservation.serversOf(lab.latest()),
                     SlotFigures.UNKNOWN,
                     Watching.by(lab.latest().sentinels()));
