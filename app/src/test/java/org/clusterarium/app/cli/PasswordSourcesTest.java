@@ -14,7 +14,7 @@ import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Login;
+import org.clusterarium.model.deployment.Login;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.junit.jupiter.api.Tag;

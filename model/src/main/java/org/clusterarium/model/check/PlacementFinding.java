@@ -55,22 +55,22 @@ public sealed interface PlacementFinding extends Finding {
     record MajorityOnOneHost(String host, int masters, int allMasters) implements PlacementFinding {}
 
     /** If this zone fails, the master's slots are gone: all its live replicas are in its own zone. */
-    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPLICATE)
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("ReplicasInZoneOfMaster")
     record ReplicasInZoneOfMaster(NodeId master, String zone) implements PlacementFinding {}
 
     /** If this zone fails, no majority of the masters with slots is left for an election. */
-    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.FAIL_OVER)
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("MajorityInOneZone")
     record MajorityInOneZone(String zone, int masters, int allMasters) implements PlacementFinding {}
 
     /** All servers are in one zone, on several hosts. */
-    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPLICATE)
+    @Judgement(area = Area.PLACEMENT, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("OneZone")
     record OneZone(String zone) implements PlacementFinding {}
 
     /** These servers have no zone, while others have one. */
-    @Judgement(area = Area.PLACEMENT, state = HealthState.HEALTHY, remedy = Remedy.CONFIGURE)
+    @Judgement(area = Area.PLACEMENT, state = HealthState.HEALTHY, remedy = Remedy.REPAIR)
     @WireName("ZoneUnknown")
     record ZoneUnknown(List<NodeId> nodes) implements PlacementFinding {
         public ZoneUnknown {

@@ -32,6 +32,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
@@ -58,11 +59,13 @@ class ZonesTest {
     private static ClusterTopology cluster() {
         List<ClusterNode> nodes = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
-            nodes.add(Sample.master(
-                            id(i),
-                            SlotSet.of(ReplicaPlacementPlanner.allocate(3).get(i - 1)))
-                    .at(at(i)));
-            nodes.add(Sample.replica(id(i + 3), id(i)).at(at(i + 3)));
+            nodes.add(ClusterNode.of(
+                    id(i),
+                    at(i),
+                    NodeFlag.MASTER,
+                    Optional.empty(),
+                    SlotSet.of(ReplicaPlacementPlanner.allocate(3).get(i - 1))));
+            nodes.add(ClusterNode.of(id(i + 3), at(i + 3), NodeFlag.REPLICA, Optional.of(id(i)), SlotSet.EMPTY));
         }
         return new ClusterTopology(Shape.CLUSTER, nodes);
     }

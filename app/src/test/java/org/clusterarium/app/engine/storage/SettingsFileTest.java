@@ -20,9 +20,10 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
-import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.FailureDomains;
+import org.clusterarium.model.deployment.Login;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.health.Notifications;
 import org.clusterarium.model.topology.NodeAddress;
@@ -51,6 +52,7 @@ class SettingsFileTest {
                                     new NodeAddress("localhost", 6380, 0)))),
                             List.of(new NodeAddress("localhost", 6380, 0)))
                     .withSentinelUser("eve")
+                    .with(new FailureDomains(Map.of("172.17.0.2", "vm1"), Map.of("vm1", "a", "[::1]:7000", "b")))
                     .withSuppression(AlarmSuppression.NONE
                             .accepting("OneHost", "a test system")
                             .withWorkUntil(1_700_000_000_000_000L))));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,9 +17,10 @@ import org.clusterarium.model.deployment.ConnectReport.SeedAnswer;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
-import org.clusterarium.model.deployment.ConnectionSettings.Login;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.Connections;
+import org.clusterarium.model.deployment.FailureDomains;
+import org.clusterarium.model.deployment.Login;
 import org.clusterarium.model.deployment.NodeTestResult;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.Secrets;
@@ -48,6 +50,18 @@ class ConnectViewModelTest {
         chinese.connect();
 
         assertThat(chinese.lines().get().getFirst().text()).isEqualTo("端口必须是 1 到 65535 之间的数字：localhost:99999");
+    }
+
+    @Test
+    void zonesAndMachinesSurviveAnEditAndMistakesAreExplained() {
+        FailureDomains given = new FailureDomains(Map.of("172.17.0.2", "vm1"), Map.of("vm1", "a"));
+        dialog.askForPassword(ConnectionSettings.to("shop", List.of(SEED)).with(given));
+        assertThat(dialog.settings().domains()).isEqualTo(given);
+
+        dialog.form().zones().set("a = vm1\nb = vm1");
+        dialog.connect();
+
+        assertThat(dialog.lines().get().getFirst().text()).isEqualTo("vm1 is in two zones.");
     }
 
     @Test
