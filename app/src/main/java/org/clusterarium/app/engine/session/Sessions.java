@@ -114,14 +114,8 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             // clients are redirected to the announced addresses, so those should answer too
             List<NodeAddress> expected = Stream.concat(seeds.stream(), survey.unvisited(settings.addressMap()).stream())
                     .toList();
-            return new Session(
-                    gateway,
-                    secrets,
-                    answers,
-                    survey.missed(troubles.now(), expected),
-                    troubles::now,
-                    sentinels,
-                    settings::domains);
+            List<Trouble> missed = survey.missed(troubles.now(), expected);
+            return new Session(gateway, secrets, answers, missed, troubles::now, sentinels, settings::domains);
         } catch (IOException | RuntimeException e) {
             gateway.close();
             throw e;
