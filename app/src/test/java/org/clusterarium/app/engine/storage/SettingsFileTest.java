@@ -80,7 +80,8 @@ class SettingsFileTest {
                    "tls": {"enabled": true, "ca": "ca.crt", "certificate": "c.crt", "key": "c.key", "serverName": "db.example", "verification": "CHAIN"},
                    "ssh": {"host": "jump", "port": 2222, "user": "bob", "key": "id", "knownHosts": "known"},
                    "addressMap": [{"announced": "172.17.0.2:6379", "reachable": "localhost:6380", "node": "%s"}],
-                   "lastKnown": ["localhost:6380"], "acceptedRisks": {"OneHost": "a test system"},
+                   "machines": {"172.17.0.2": "vm1"}, "zones": {"[::1]:7000": "b", "vm1": "a"},
+                    "lastKnown": ["localhost:6380"], "acceptedRisks": {"OneHost": "a test system"},
                    "group": "", "connects": true, "history": "", "workUntil": 1700000000000000}]}
                 """.formatted("a".repeat(40))));
     }
