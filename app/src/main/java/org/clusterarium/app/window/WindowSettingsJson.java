@@ -22,7 +22,8 @@ public final class WindowSettingsJson {
                 .put("zoomPercent", window.zoomPercent())
                 .put("width", window.width())
                 .put("height", window.height())
-                .put("maximized", window.isMaximized());
+                .put("maximized", window.isMaximized())
+                .put("columnEm", window.columnEm());
     }
 
     /** Whether a theme was saved. The file can exist without one, because it also holds the connections. */
@@ -45,6 +46,7 @@ public final class WindowSettingsJson {
                 json.path("zoomPercent").asInt(defaults.zoomPercent()),
                 json.path("width").asDouble(defaults.width()),
                 json.path("height").asDouble(defaults.height()),
-                json.path("maximized").asBoolean(defaults.isMaximized()));
+                json.path("maximized").asBoolean(defaults.isMaximized()),
+                json.path("columnEm").asDouble(defaults.columnEm()));
     }
 }

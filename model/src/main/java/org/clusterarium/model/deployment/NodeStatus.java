@@ -27,6 +27,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param obstacles why it may refuse writes of clients, if it is a master
  * @param runId identifies the process that answered last; empty if unknown, as in recordings
  * @param writes the evidence about lost writes in its last answer; empty if it gave none, and in recordings
+ * @param usage its clients and evictions in its last answer; empty if it gave none, and in recordings
  */
 public record NodeStatus(
         NodeId id,
@@ -43,7 +44,17 @@ public record NodeStatus(
         boolean copying,
         Set<WriteObstacle> obstacles,
         @RecordCodec.Unsaved String runId,
-        @RecordCodec.Unsaved Optional<Reading> writes) {
+        @RecordCodec.Unsaved Optional<Reading> writes,
+        @RecordCodec.Unsaved Optional<Usage> usage) {
+
+    /**
+     * Figures that only the live views show.
+     *
+     * @param clients connected ones, without replicas
+     * @param evictedKeys since the start of the server
+     */
+    public record Usage(long clients, long evictedKeys) {}
+
     /** Lag that a busy master's replica may show between two INFO replies; redis' replication backlog is 1 MiB by default. */
     public static final long NORMAL_LAG_BYTES = 1 << 20;
 
@@ -82,6 +93,7 @@ public record NodeStatus(
                 copying,
                 obstacles,
                 runId,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -170,7 +182,8 @@ public record NodeStatus(
                 false,
                 Set.of(),
                 runId,
-                writes);
+                writes,
+                usage);
     }
 
     /** Returns a copy with one more obstacle. */
@@ -192,7 +205,8 @@ public record NodeStatus(
                 copying,
                 all,
                 runId,
-                writes);
+                writes,
+                usage);
     }
 
     /** Returns a copy without the figures that change between polls, such as times, counts and offsets. */

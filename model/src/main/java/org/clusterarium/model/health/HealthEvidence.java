@@ -101,6 +101,13 @@ public final class HealthEvidence {
         return this;
     }
 
+    /** The version of each server that has answered. */
+    public Map<NodeId, String> versions() {
+        Map<NodeId, String> versions = new LinkedHashMap<>();
+        servers.ifPresent(known -> known.facts().forEach((node, server) -> versions.put(node, server.version())));
+        return versions;
+    }
+
     /** The servers as the polls or their own views show them; empty if none is known. */
     ClusterTopology topology() {
         return polled.map(known -> known.now().topology())

@@ -64,11 +64,7 @@ public final class Latencies {
 
     /** Reads the polls of the 20 seconds up to a moment of the deployment's clock. */
     public void update(CommandLog log, ClusterTopology topology, long nowMicros) {
-        List<CommandLog.Entry> polls = log.latest(true).stream()
-                // the only script among the polls is the probe for a pause, which is meant to wait
-                .filter(entry -> !entry.line().contains(" EVAL "))
-                .filter(entry -> entry.watching() && entry.timeMicros() >= nowMicros - RECENT_MICROS)
-                .toList();
+        List<CommandLog.Entry> polls = polls(log, nowMicros - RECENT_MICROS);
         Map<NodeId, List<Answer>> answers = byId(answers(polls), topology);
         Map<NodeId, Spread> spreads = new HashMap<>();
         answers.forEach((node, own) -> spreads.put(node, spread(own)));
@@ -81,11 +77,28 @@ public final class Latencies {
         latest = spreads;
     }
 
+    /** The latency of each node's polls in microseconds, by the second in which they were sent. It reaches back only as far as the log does. */
+    public static Map<NodeId, Map<Long, Long>> bySecond(CommandLog log, ClusterTopology topology, long fromMicros) {
+        Map<NodeId, Map<Long, Long>> all = new HashMap<>();
+        byId(answers(polls(log, fromMicros)), topology).forEach((node, own) -> all.put(node, quickest(own)));
+        return all;
+    }
+
+    private static List<CommandLog.Entry> polls(CommandLog log, long fromMicros) {
+        return log.latest(true).stream()
+                .filter(entry -> entry.watching() && entry.timeMicros() >= fromMicros)
+                // the only script among the polls is the probe for a pause, which is meant to wait
+                .filter(entry -> !entry.line().contains(" EVAL "))
+                .toList();
+    }
+
+    private static Map<Long, Long> quickest(List<Answer> answers) {
+        return answers.stream().collect(Collectors.toMap(Answer::second, Answer::micros, Math::min));
+    }
+
     /** Counts only the quickest answer of each second, because the commands of a survey wait for each other. The worst covers all for which a node is still called slow. */
     private Spread shownSpread(NodeId node, List<Answer> answers) {
-        Map<Long, Long> quickest =
-                answers.stream().collect(Collectors.toMap(Answer::second, Answer::micros, Math::min));
-        Spread usual = Spread.of(quickest.values().stream().mapToLong(Long::longValue));
+        Spread usual = Spread.of(quickest(answers).values().stream().mapToLong(Long::longValue));
         long remembered = recentlySlow.getOrDefault(node, new Slowness(0, 0)).micros();
         return new Spread(usual.median(), usual.p95(), Math.max(spread(answers).worst(), remembered));
     }

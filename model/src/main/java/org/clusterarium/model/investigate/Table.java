@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.model.text.PlainText;
 
 /**
@@ -72,11 +74,18 @@ public record Table(List<Column> columns, List<List<Object>> rows) {
 
     /** Rows with the text in one of their cells; with {@code *} it must match the whole cell. */
     public Table matching(String text) {
+        return matching(text, (column, cell) -> cell);
+    }
+
+    /** @param shown what the user sees of a cell, which may match instead of the cell */
+    public Table matching(String text, BiFunction<Column, Object, Object> shown) {
         String quoted = Pattern.quote(text).replace("*", "\\E.*\\Q");
         Pattern wanted = Pattern.compile(
                 text.contains("*") ? quoted : ".*" + quoted + ".*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
         return with(rows.stream()
-                .filter(row -> row.stream()
+                .filter(row -> IntStream.range(0, row.size())
+                        .boxed()
+                        .flatMap(at -> Stream.of(row.get(at), shown.apply(columns.get(at), row.get(at))))
                         .anyMatch(cell -> wanted.matcher(cell.toString()).matches()))
                 .toList());
     }

@@ -169,7 +169,9 @@ public final class SnapshotAssembler {
                 info.synchronising(),
                 info.obstacles(),
                 runId,
-                observation.writes());
+                observation.writes(),
+                Optional.of(new NodeStatus.Usage(info.clients(), info.evictedKeys()))
+                        .filter(any -> !info.obstacles().contains(WriteObstacle.UNTOLD)));
         boolean isClusterDown = observation.shape().has(Capability.SLOTS)
                 && !observation.cluster().ok()
                 && observation.self().filter(self -> !self.slots().isEmpty()).isPresent();

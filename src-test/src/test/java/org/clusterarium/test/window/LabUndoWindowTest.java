@@ -126,7 +126,7 @@ class LabUndoWindowTest {
             window.press("show.state");
             window.awaitText("health-state", "At risk");
             window.picture("lab-findings-beside-failed-plan");
-            assertThat(window.get(() -> window.find(".state-column > .scroll-pane")
+            assertThat(window.get(() -> window.find("#side-column .sections .scroll-pane")
                             .getFirst()
                             .getLayoutBounds()
                             .getHeight()))

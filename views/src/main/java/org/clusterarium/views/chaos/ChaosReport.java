@@ -1,6 +1,12 @@
 package org.clusterarium.views.chaos;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import org.clusterarium.views.words.Quantities;
 
 /**
  * What the latest fault or change did, up to the moment shown.
@@ -27,6 +33,21 @@ public record ChaosReport(
         story = List.copyOf(story);
         later = List.copyOf(later);
         outages = List.copyOf(outages);
+    }
+
+    /** Returns a copy whose lines show the time of day instead of the time since the start. */
+    ChaosReport withTimesOfDay(ZoneId zone) {
+        DateTimeFormatter clock = Quantities.timeOfDay(zone);
+        UnaryOperator<StorySentence> timed = line -> line.withTime(
+                clock.format(Instant.EPOCH.plus(startMicros + line.sinceFaultMicros(), ChronoUnit.MICROS)));
+        return new ChaosReport(
+                startMicros,
+                story.stream().map(timed).toList(),
+                later.stream().map(timed).toList(),
+                next,
+                outages,
+                cause,
+                hasFailover);
     }
 
     /** A sentence with a duration; running while the outage lasts. */

@@ -1,5 +1,6 @@
 package org.clusterarium.views.chaos;
 
+import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +22,7 @@ import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.NodeNames;
 
 /** The chaos panel: what can be broken and healed now, and what the latest fault or change led to. */
 public final class ChaosViewModel {
@@ -161,7 +163,7 @@ public final class ChaosViewModel {
             reportedTick = tick;
             reportedMicros = now;
 
-            report.set(currentReport());
+            report.set(isOfRealServers() ? currentReport().withTimesOfDay(ZoneId.systemDefault()) : currentReport());
         }
     }
 
@@ -281,5 +283,15 @@ public final class ChaosViewModel {
 
     private static boolean stillMatters(ProbeReport.Interruption outage, long faultMicros) {
         return outage.toMicros().isEmpty() || outage.toMicros().getAsLong() >= faultMicros;
+    }
+
+    /** On real servers, users compare the story with their logs. In a lab, they count the seconds since the fault. */
+    private boolean isOfRealServers() {
+        return moment.deployment()
+                        .get()
+                        .filter(shown ->
+                                shown.kind() == DeploymentKind.REMOTE || shown.kind() == DeploymentKind.RECORDING)
+                        .isPresent()
+                && !NodeNames.of(moment.snapshot().get()).isOfLab();
     }
 }

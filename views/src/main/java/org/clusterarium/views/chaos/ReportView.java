@@ -18,6 +18,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
@@ -27,7 +28,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** Shows write outages as stopwatches, and the story of the latest failover, scrolled to its newest line. A click on a line jumps to its moment. */
 public final class ReportView extends VBox {
     private static final PseudoClass RUNNING = PseudoClass.getPseudoClass("running");
-    private static final PseudoClass EMPTY = PseudoClass.getPseudoClass("empty");
+
     private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
     private static final int TIME_COLUMN_CHARACTERS = "100.00 s".length();
     private static final int OUTAGES_SHOWN = 4;
@@ -42,7 +43,7 @@ public final class ReportView extends VBox {
     private final HBox nextLine;
     private final Label none = new Label();
     private final VBox story = new VBox();
-    private final ScrollPane scroll = new ScrollPane();
+    private final ScrollPane scroll;
     private final VBox outages = new VBox();
     private final List<Label> stopwatches =
             Stream.generate(ReportView::stopwatch).limit(OUTAGES_SHOWN).toList();
@@ -79,9 +80,7 @@ public final class ReportView extends VBox {
         nextLine = Parts.row("story-line", Parts.fixedLabel(messages.get("story.next"), "story-time"), next);
         nextLine.setId("story-next");
         Parts.show(nextLine, false);
-        scroll.setContent(new VBox(card, story, nextLine, later));
-        scroll.setFitToWidth(true);
-        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+        scroll = new DetailsScroll(new VBox(card, story, nextLine, later));
         scroll.getStyleClass().add("story-scroll");
         VBox.setVgrow(scroll, Priority.ALWAYS);
         story.setId("story");
@@ -114,6 +113,13 @@ public final class ReportView extends VBox {
         }
     }
 
+    /** Shows all lines, for a page that scrolls as a whole. Otherwise the story takes the room that it gets, and scrolls by itself. */
+    public void setWhole(boolean isWhole) {
+        scroll.setMinHeight(isWhole ? USE_PREF_SIZE : 0);
+        scroll.setVbarPolicy(isWhole ? ScrollPane.ScrollBarPolicy.NEVER : ScrollPane.ScrollBarPolicy.AS_NEEDED);
+        setPrefHeight(isWhole ? USE_COMPUTED_SIZE : 0);
+    }
+
     /** Replaces the text shown while there is no story. */
     public void setPlaceholder(String placeholder) {
         none.setText(placeholder);
@@ -137,12 +143,6 @@ public final class ReportView extends VBox {
                         .isEmpty());
         replay.setText(messages.get(report.hasFailover() ? "story.replay" : "story.replay.fault"));
         Parts.show(none, report.story().isEmpty());
-        pseudoClassStateChanged(
-                EMPTY,
-                report.story().isEmpty()
-                        && report.outages().isEmpty()
-                        && report.later().isEmpty()
-                        && report.next().isEmpty());
         causeLine.setText(report.cause());
         Parts.show(causeLine, !report.cause().isEmpty());
         showOutages(report.outages());

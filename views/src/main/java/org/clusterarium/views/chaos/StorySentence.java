@@ -21,6 +21,10 @@ public record StorySentence(
         this(sinceFaultMicros, time, text, mood, kind, why, "");
     }
 
+    StorySentence withTime(String other) {
+        return new StorySentence(sinceFaultMicros, other, text, mood, kind, why, event);
+    }
+
     /** What a step means for the cluster. */
     public enum Mood {
         BAD,

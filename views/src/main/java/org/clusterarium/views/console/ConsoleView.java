@@ -63,7 +63,7 @@ public final class ConsoleView extends StackPane {
 
     public ConsoleView(ConsoleViewModel viewModel, Locale language) {
         this.viewModel = viewModel;
-        words = new ConsoleWords(language);
+        words = new ConsoleWords(language, viewModel::nameOf);
         texts = Messages.of(ConsoleView.class, "Console", language);
         String stylesheet = Objects.requireNonNull(ConsoleView.class.getResource("Console.css"))
                 .toExternalForm();
@@ -127,8 +127,8 @@ public final class ConsoleView extends StackPane {
     private void buildToolbar() {
         nodes.setId("console-node");
         ScreenReaderText.name(nodes, texts.get("node"));
-        nodes.setConverter(
-                Parts.names(node -> node.map(NodeAddress::hostAndPort).orElse(texts.get("all"))));
+        nodes.setConverter(Parts.names(node ->
+                node.map(NodeAddress::hostAndPort).map(viewModel::nameOf).orElse(texts.get("all"))));
         nodes.setOnShowing(event -> offerNodes());
         nodes.valueProperty().bindBidirectional(viewModel.target());
         Segments<String> formats = new Segments<>("console-", texts::get, format -> {
@@ -322,7 +322,7 @@ public final class ConsoleView extends StackPane {
         String next = viewModel
                 .target()
                 .get()
-                .map(node -> texts.get("to.one", node.hostAndPort()))
+                .map(node -> texts.get("to.one", viewModel.nameOf(node.hostAndPort())))
                 .orElseGet(() -> texts.get("to.all"));
         mode = viewModel.mode();
         page.setHeadline(words.summary(viewModel.output()).orElse(next), texts.get("mode." + mode));

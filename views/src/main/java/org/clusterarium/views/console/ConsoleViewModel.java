@@ -42,6 +42,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.ServerConsole;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.NodeNames;
 
 /** Sends what a person types to one node or to all, one command at a time, and keeps the answers. */
 public final class ConsoleViewModel {
@@ -392,5 +393,10 @@ public final class ConsoleViewModel {
 
     private Optional<ServerConsole> console() {
         return moment.deployment().get().flatMap(Deployment::console);
+    }
+
+    /** The name of the server at {@code host:port}. */
+    public String nameOf(String address) {
+        return NodeNames.of(moment.snapshot().get()).ofHostAndPort(address);
     }
 }

@@ -3,6 +3,7 @@ package org.clusterarium.views.console;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.clusterarium.model.console.JoinedAnswer;
 import org.clusterarium.model.console.ReplyText;
@@ -26,8 +27,16 @@ final class ConsoleWords {
     private final Messages texts;
     private final CommandWords refusals;
     private final Quantities quantities;
+    private final UnaryOperator<String> names;
 
+    /** Names servers by their addresses. */
     ConsoleWords(Locale language) {
+        this(language, UnaryOperator.identity());
+    }
+
+    /** @param names turns {@code host:port} into the name of that server */
+    ConsoleWords(Locale language, UnaryOperator<String> names) {
+        this.names = names;
         texts = Messages.of(ConsoleWords.class, "Console", language);
         refusals = new CommandWords(language);
         quantities = new Quantities(language);
@@ -36,8 +45,7 @@ final class ConsoleWords {
     /** An entry as text, ending with a line break. */
     String text(Entry entry, boolean isJson) {
         String text = switch (entry) {
-            case Entry.Command command ->
-                command.node().map(NodeAddress::hostAndPort).orElse("") + "> " + command.line();
+            case Entry.Command command -> command.node().map(this::name).orElse("") + "> " + command.line();
             case Entry.Answers none when none.answers().isEmpty() -> texts.get("noOwner");
             case Entry.Answers answers ->
                 answers.answers().stream()
@@ -72,7 +80,7 @@ final class ConsoleWords {
     private String nodes(List<NodeAddress> nodes) {
         return nodes.size() > MAX_NODES
                 ? texts.get("nodes", nodes.size())
-                : nodes.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", "));
+                : nodes.stream().map(this::name).collect(Collectors.joining(", "));
     }
 
     /** The result of the last command in a sentence; empty if there is nothing to compare. */
@@ -103,5 +111,9 @@ final class ConsoleWords {
                         asked.command().words(),
                         deployment)
                 : texts.get("consent", asked.command().words(), nodes(asked.nodes()), deployment);
+    }
+
+    private String name(NodeAddress node) {
+        return names.apply(node.hostAndPort());
     }
 }

@@ -16,6 +16,8 @@ public final class DetailsScroll extends ScrollPane {
     public DetailsScroll(Region content) {
         super(content);
         this.content = content;
+        // one part that cannot shrink must not push the others over the edge
+        content.setMinWidth(0);
         getStyleClass().add("bare-scroll");
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);

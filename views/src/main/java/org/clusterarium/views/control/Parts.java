@@ -118,6 +118,13 @@ public final class Parts {
         return flow;
     }
 
+    /** Keeps a part within the width of a flow, which would otherwise give it all the width that it asks for. */
+    public static void keepWithin(Region part, Region flow) {
+        flow.setMinWidth(0);
+        part.maxWidthProperty()
+                .bind(flow.widthProperty().map(width -> width.doubleValue() > 0 ? width : Region.USE_COMPUTED_SIZE));
+    }
+
     /** A box to tick that shows and changes a value. */
     public static CheckBox check(String id, String text, Property<Boolean> value) {
         CheckBox box = new CheckBox(text);

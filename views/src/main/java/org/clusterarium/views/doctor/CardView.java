@@ -75,14 +75,7 @@ final class CardView extends VBox {
             getChildren().add(evidence);
         }
         if (!what.others().isEmpty()) {
-            FlowPane row = new FlowPane();
-            row.getStyleClass().add("doctor-links");
-            what.others().forEach((name, target) -> {
-                Button link = new Button(name);
-                LinkedTitle.follow(link, target);
-                row.getChildren().add(link);
-            });
-            getChildren().add(what.others().size() > MAX_LINKS ? folded(row, texts) : row);
+            getChildren().add(what.others().size() > MAX_LINKS ? folded(what.others(), texts) : links(what.others()));
         }
         Label help = Parts.paragraph(card.help(), "small");
         getChildren().add(help);
@@ -94,13 +87,26 @@ final class CardView extends VBox {
         setAccessibleText(String.join(". ", card.word(), card.what(), card.why(), card.help()));
     }
 
+    private static FlowPane links(Map<String, LinkedTitle.Link> targets) {
+        FlowPane row = new FlowPane();
+        row.getStyleClass().add("doctor-links");
+        targets.forEach((name, target) -> {
+            Button link = new Button(name);
+            LinkedTitle.follow(link, target);
+            link.setWrapText(true);
+            Parts.keepWithin(link, row);
+            row.getChildren().add(link);
+        });
+        return row;
+    }
+
     /** Collapses the node links behind one hyperlink, so that a finding about all nodes takes no more room than one about a single node. */
-    private static VBox folded(FlowPane links, Messages texts) {
-        Hyperlink open =
-                new Hyperlink(texts.get("nodes.show", links.getChildren().size()));
+    private static VBox folded(Map<String, LinkedTitle.Link> targets, Messages texts) {
+        Hyperlink open = new Hyperlink(texts.get("nodes.show", targets.size()));
         open.getStyleClass().add("doctor-accept");
         VBox place = new VBox(open);
         open.setOnAction(event -> {
+            FlowPane links = links(targets);
             place.getChildren().setAll(links);
             links.getChildren().getFirst().requestFocus();
         });

@@ -34,6 +34,7 @@ import org.clusterarium.views.doctor.DoctorReport.AreaLine;
 import org.clusterarium.views.doctor.DoctorReport.Card;
 import org.clusterarium.views.doctor.DoctorReport.Condition;
 import org.clusterarium.views.doctor.DoctorReport.NodeLink;
+import org.clusterarium.views.words.Advice;
 import org.clusterarium.views.words.FindingSubjects;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
@@ -45,7 +46,6 @@ import org.clusterarium.views.words.TroubleWords;
 /** Puts a diagnosis into words. */
 final class ReportWriter {
     private static final int MAX_LISTED = 3;
-    private static final int MAX_LINKS = 12;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -76,17 +76,19 @@ final class ReportWriter {
         int asked = diagnosis.observation().map(known -> known.views().size()).orElse(0);
         FindingWords words = new FindingWords(texts.locale(), names, MAX_LISTED).withNodeCount(asked);
 
+        Advice advice = Advice.of(words, verdict.health(), names.snapshot());
         List<Card> cards = new ArrayList<>();
         words.describeGrouped(byUrgency(withoutRepetition(verdict.health().findings())))
                 .forEach((alike, what) -> {
-                    Card usual = card(alike, what, words, names, diagnosis, merged, verdict.isOperating());
+                    Card usual =
+                            card(alike, what, words, advice.on(alike), names, diagnosis, merged, verdict.isOperating());
                     Card card = endangered(alike, usual, diagnosis, verdict)
                             .map(holder ->
                                     usual.withAdviceOnly(texts.get("help.keysFirst", names.of(holder), usual.help())))
                             .orElse(usual);
                     cards.add(
                             verdict.health().isLeftToProvider(alike.getFirst())
-                                    ? card.withAdviceOnly(words.providersHelp())
+                                    ? card.withAdviceOnly(advice.on(alike))
                                     : card);
                 });
         List<Accepted> accepted = new ArrayList<>();
@@ -160,6 +162,7 @@ final class ReportWriter {
             List<Finding> alike,
             String what,
             FindingWords words,
+            String help,
             NodeNames names,
             Diagnosis diagnosis,
             ClusterTopology merged,
@@ -169,7 +172,6 @@ final class ReportWriter {
         List<NodeLink> links = FindingSubjects.nodes(alike).stream()
                 .map(id -> new NodeLink(id, names.of(id)))
                 .sorted(Comparator.comparing(NodeLink::name))
-                .limit(MAX_LINKS)
                 .toList();
         Optional<FindingAction> action = labRepair
                 .apply(finding)
@@ -197,8 +199,8 @@ final class ReportWriter {
                 what,
                 words.why(finding),
                 finding.remedy() == Finding.Remedy.FIX
-                        ? whyNoPlan(diagnosis, names).orElse(words.help(finding))
-                        : words.help(finding),
+                        ? whyNoPlan(diagnosis, names).orElse(help)
+                        : help,
                 evidence(finding, words, diagnosis),
                 links,
                 FindingSubjects.slot(finding),

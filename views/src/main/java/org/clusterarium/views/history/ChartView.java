@@ -207,7 +207,7 @@ final class ChartView extends VBox {
                     ? line.series().at(cursor.get())
                     : line.series().last();
             Label entry = entry(
-                    line.name() + " · "
+                    words.server(line) + " · "
                             + point.map(known -> words.value(shown.metric(), known.average()))
                                     .orElse("–"),
                     "history-legend-entry");

@@ -189,10 +189,10 @@ public final class HistoryView extends StackPane {
         filters.add(new Named<>(words.text("servers.all"), line -> true));
         filters.add(new Named<>(words.text("servers.masters"), Chart.Line::isMaster));
         review.ifPresent(known -> known.chart().lines().stream()
-                .map(Chart.Line::name)
+                .map(words::server)
                 .distinct()
                 .forEach(name ->
-                        filters.add(new Named<>(name, line -> line.name().equals(name)))));
+                        filters.add(new Named<>(name, line -> words.server(line).equals(name)))));
         String before = String.valueOf(servers.getValue());
         offer(servers, filters, one -> one.name().equals(before));
         servers.setDisable(review.flatMap(Review::slots).isPresent());

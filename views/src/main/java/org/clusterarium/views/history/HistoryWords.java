@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.history.Change;
+import org.clusterarium.model.history.Chart;
 import org.clusterarium.model.history.MemoryForecast;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Period;
@@ -391,5 +392,10 @@ public final class HistoryWords {
     private String format(String name, long micros) {
         return formats.computeIfAbsent(name, key -> DateTimeFormatter.ofPattern(text("format." + key), texts.locale()))
                 .format(Times.at(micros, zone));
+    }
+
+    /** The name that the server of a line has today; its address if it is gone. */
+    String server(Chart.Line line) {
+        return line.address().map(names.get()::ofAddress).orElseGet(line::name);
     }
 }

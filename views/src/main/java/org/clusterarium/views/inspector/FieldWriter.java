@@ -39,17 +39,16 @@ final class FieldWriter {
     Section describe(ClusterNode node, DeploymentSnapshot snapshot) {
         NodeNames names = NodeNames.of(snapshot);
         List<Field> fields = new ArrayList<>();
-        addIdentity(fields, node, snapshot);
+        Optional<NodeStatus> status = Optional.ofNullable(snapshot.nodes().get(node.id()));
+        Optional<NodeStatus> figures = status.filter(NodeStatus::hasFigures);
+        figures.ifPresent(known -> addLoad(fields, node, known, snapshot));
+        status.ifPresent(known -> addProcess(fields, known, snapshot.timeMicros()));
         addRole(fields, node, snapshot, names);
-        addLinks(fields, node, snapshot, names);
         addSlots(fields, node, names);
-        Optional.ofNullable(snapshot.nodes().get(node.id())).ifPresent(status -> {
-            addProcess(fields, status, snapshot.timeMicros());
-            if (status.asOfMicros() > 0) {
-                addFigures(fields, status);
-                addReplication(fields, node, status);
-            }
-        });
+        figures.ifPresent(known -> addReplication(fields, node, known));
+        addIdentity(fields, node, snapshot);
+        addClusterState(fields, node, snapshot);
+        addLinks(fields, node, snapshot, names);
         return new Section(names.of(node.id()), List.copyOf(fields));
     }
 
@@ -100,7 +99,10 @@ final class FieldWriter {
     }
 
     private void addIdentity(List<Field> fields, ClusterNode node, DeploymentSnapshot snapshot) {
-        fields.add(field("id", node.id().value()));
+        Optional.ofNullable(snapshot.nodes().get(node.id()))
+                .map(NodeStatus::version)
+                .filter(version -> !version.isEmpty())
+                .ifPresent(version -> fields.add(field("version", version)));
         fields.add(field("address", node.address().hostAndPort()));
         if (snapshot.topology().has(Capability.BUS)) {
             fields.add(field("busPort", Integer.toString(node.address().busPort())));
@@ -123,6 +125,10 @@ final class FieldWriter {
                                     .map(replica -> names.of(replica.id()))
                                     .collect(Collectors.joining(", "))));
         }
+    }
+
+    private void addClusterState(List<Field> fields, ClusterNode node, DeploymentSnapshot snapshot) {
+        fields.add(field("id", node.id().value()));
         fields.add(field(
                 "flags", node.flags().stream().sorted().map(NodeFlag::wireText).collect(Collectors.joining(", "))));
         if (snapshot.topology().has(Capability.EPOCHS)) {
@@ -191,14 +197,29 @@ final class FieldWriter {
         fields.add(field("answers", answer));
     }
 
-    private void addFigures(List<Field> fields, NodeStatus status) {
-        fields.add(field("keys", status.hasFigures() ? quantities.count(status.keys()) : Quantities.UNKNOWN));
-        fields.add(
-                field("memory", status.hasFigures() ? quantities.bytes(status.usedMemoryBytes()) : Quantities.UNKNOWN));
+    private void addLoad(List<Field> fields, ClusterNode node, NodeStatus status, DeploymentSnapshot snapshot) {
+        fields.add(field("memory", quantities.bytes(status.usedMemoryBytes())));
         fields.add(field("ops", messages.get("perSecond", quantities.rate(status.opsPerSecond()))));
-        if (!status.version().isEmpty()) {
-            fields.add(field("version", status.version()));
+        fields.add(field(
+                "clients",
+                status.usage().map(usage -> quantities.count(usage.clients())).orElse(Quantities.UNKNOWN)));
+        if (node.isReplica()) {
+            fields.add(field("lag", largestLag(List.of(node), snapshot)));
+        } else if (!snapshot.topology().replicasOf(node.id()).isEmpty()) {
+            fields.add(field("replicaLag", largestLag(snapshot.topology().replicasOf(node.id()), snapshot)));
         }
+        fields.add(field("keys", quantities.count(status.keys())));
+    }
+
+    /** The lag of a replica that does not answer is unknown, and may be the largest. */
+    private String largestLag(List<ClusterNode> replicas, DeploymentSnapshot snapshot) {
+        long[] lags = replicas.stream()
+                .flatMap(replica -> Optional.ofNullable(snapshot.nodes().get(replica.id())).stream())
+                .filter(NodeStatus::reachable)
+                .flatMapToLong(replica -> replica.lagBytes().stream())
+                .sorted()
+                .toArray();
+        return lags.length < replicas.size() ? Quantities.UNKNOWN : quantities.bytes(lags[lags.length - 1]);
     }
 
     private void addReplication(List<Field> fields, ClusterNode node, NodeStatus status) {
@@ -207,7 +228,6 @@ final class FieldWriter {
             fields.add(field(
                     "masterLink",
                     messages.get(status.masterLinkUp() ? "link.up" : status.copying() ? "link.copying" : "link.down")));
-            status.lagBytes().ifPresent(lag -> fields.add(field("lag", quantities.bytes(lag))));
         }
     }
 

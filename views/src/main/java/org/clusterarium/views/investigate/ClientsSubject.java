@@ -3,6 +3,7 @@ package org.clusterarium.views.investigate;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -21,8 +22,12 @@ public final class ClientsSubject implements Subject {
     private final BiConsumer<Boolean, String> onResult;
 
     /** @param onResult called from any thread with the result: whether it succeeded, and a message */
-    public ClientsSubject(Locale language, MomentViewModel moment, BiConsumer<Boolean, String> onResult) {
-        reporter = new Reporter(language);
+    public ClientsSubject(
+            Locale language,
+            UnaryOperator<String> names,
+            MomentViewModel moment,
+            BiConsumer<Boolean, String> onResult) {
+        reporter = new Reporter(language, names);
         texts = Messages.of(InvestigationView.class, "Investigate", language);
         this.moment = moment;
         this.onResult = onResult;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -34,8 +35,8 @@ public final class ConfigurationSubject implements Subject {
         void plan(String option, String value, Set<String> nodes, boolean rewrite, Consumer<String> problem);
     }
 
-    public ConfigurationSubject(Locale language, Planner planner) {
-        reporter = new Reporter(language);
+    public ConfigurationSubject(Locale language, UnaryOperator<String> names, Planner planner) {
+        reporter = new Reporter(language, names);
         texts = Messages.of(InvestigationView.class, "Investigate", language);
         this.planner = planner;
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -78,11 +79,12 @@ public final class InvestigationView extends StackPane {
             Subject subject,
             InvestigationViewModel viewModel,
             Locale language,
+            UnaryOperator<String> names,
             String name,
             Supplier<Optional<Saver>> saver) {
         this.subject = subject;
         this.viewModel = viewModel;
-        words = new InvestigationWords(language);
+        words = new InvestigationWords(language, names);
         texts = Messages.of(InvestigationView.class, "Investigate", language);
         clock = Quantities.timeOfDay(ZoneId.systemDefault());
         table = new ResultTable(words);
@@ -202,7 +204,7 @@ public final class InvestigationView extends StackPane {
                     .orElseGet(() -> report.tables().firstEntry().getValue());
             Table matching = filter.getText().isBlank()
                     ? whole
-                    : whole.matching(filter.getText().strip());
+                    : whole.matching(filter.getText().strip(), words::named);
             table.setPlaceholder(new Label(texts.get(whole.rows().isEmpty() ? "empty" : "empty.filter")));
             marked = whole.equals(report.tables().firstEntry().getValue()) ? report.marked() : Set.of();
             table.mark(marked);

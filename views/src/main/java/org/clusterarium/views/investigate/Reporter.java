@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.clusterarium.model.investigate.ClientList;
 import org.clusterarium.model.investigate.ConfigurationComparison;
 import org.clusterarium.model.investigate.HotKeySearch;
@@ -26,9 +27,15 @@ public final class Reporter {
     private final InvestigationWords words;
     private final HotKeyWords hotKeyWords;
 
+    /** Names servers by their addresses. */
     public Reporter(Locale language) {
-        words = new InvestigationWords(language);
-        hotKeyWords = new HotKeyWords(language);
+        this(language, UnaryOperator.identity());
+    }
+
+    /** @param names turns {@code host:port} into the name of that server */
+    public Reporter(Locale language, UnaryOperator<String> names) {
+        words = new InvestigationWords(language, names);
+        hotKeyWords = new HotKeyWords(language, names);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
@@ -47,8 +48,9 @@ public final class SlowLogSubject implements Subject {
      * @param nowMicros the clock of the deployment
      * @param key describes the key of the chosen row
      */
-    public SlowLogSubject(Locale language, LongSupplier nowMicros, KeyDetailsViewModel key) {
-        reporter = new Reporter(language);
+    public SlowLogSubject(
+            Locale language, UnaryOperator<String> names, LongSupplier nowMicros, KeyDetailsViewModel key) {
+        reporter = new Reporter(language, names);
         words = new InvestigationWords(language);
         texts = Messages.of(InvestigationView.class, "Investigate", language);
         this.nowMicros = nowMicros;

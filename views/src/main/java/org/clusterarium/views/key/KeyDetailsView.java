@@ -37,7 +37,7 @@ public final class KeyDetailsView extends VBox {
     public KeyDetailsView(KeyDetailsViewModel viewModel, Locale language) {
         this.viewModel = viewModel;
         texts = Messages.of(KeyDetailsView.class, "Key", language);
-        words = new KeyWords(language);
+        words = new KeyWords(language, viewModel::nameOf);
         setId("key-details");
         getStyleClass().add("page-column-content");
         Parts.style(this, KeyDetailsView.class, "Key.css");

@@ -24,6 +24,7 @@ import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.NodeNames;
 
 /** One key of the deployment that is shown: what is known of it, its first elements if they may be seen, and its changes. */
 public final class KeyDetailsViewModel {
@@ -301,5 +302,10 @@ public final class KeyDetailsViewModel {
 
     private void showFailure(Throwable why) {
         shown.set(shown.get().map(now -> now.withFailure(why)));
+    }
+
+    /** The name of the server at {@code host:port}. */
+    public String nameOf(String address) {
+        return NodeNames.of(moment.snapshot().get()).ofHostAndPort(address);
     }
 }

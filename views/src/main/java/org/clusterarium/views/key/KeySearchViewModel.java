@@ -179,12 +179,9 @@ public final class KeySearchViewModel {
         }
     }
 
-    /** Names a node as the picture does in a lab or simulation, and else by its address. */
+    /** Names a node as the picture does. */
     String nameOf(NodeAddress node) {
-        boolean isReal = moment.deployment().get().flatMap(Deployment::remote).isPresent();
-        return isReal
-                ? node.hostAndPort()
-                : NodeNames.of(moment.snapshot().get()).ofHostAndPort(node.hostAndPort());
+        return NodeNames.of(moment.snapshot().get()).ofHostAndPort(node.hostAndPort());
     }
 
     boolean hasSlots() {

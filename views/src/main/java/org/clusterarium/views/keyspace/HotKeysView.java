@@ -46,7 +46,7 @@ public final class HotKeysView extends StackPane {
         this.viewModel = viewModel;
         texts = Messages.of(HotKeysView.class, "Keyspace", language);
         words = new HotKeyWords(language);
-        investigationWords = new InvestigationWords(language);
+        investigationWords = details.cells();
         showClients = new CheckBox(texts.get("clients"));
         showClients.setId("hotkeys-clients");
         Hint.explain(showClients, texts.get("clients.help"));

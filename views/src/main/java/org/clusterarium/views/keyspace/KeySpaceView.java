@@ -27,7 +27,6 @@ import org.clusterarium.views.investigate.Row;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.page.ResultTable;
 import org.clusterarium.views.page.Segments;
-import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.KeySpaceWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.ReasonWords;
@@ -71,7 +70,7 @@ public final class KeySpaceView extends StackPane {
         this.details = details;
         texts = Messages.of(KeySpaceView.class, "Keyspace", language);
         words = new KeySpaceWords(language);
-        table = new ResultTable(new InvestigationWords(language));
+        table = new ResultTable(details.cells());
         prefixes = new PrefixPane(words, texts);
         page = new PageView(body, language);
         page.setOnClose(() -> table.getSelectionModel().clearSelection());

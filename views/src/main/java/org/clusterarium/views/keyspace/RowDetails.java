@@ -33,7 +33,7 @@ public final class RowDetails {
         this.keyView = new KeyDetailsView(key, language);
         this.aboutSlot = aboutSlot;
         texts = Messages.of(KeySpaceView.class, "Keyspace", language);
-        cells = new InvestigationWords(language);
+        cells = new InvestigationWords(language, key::nameOf);
         words = new KeySpaceWords(language);
     }
 
@@ -64,6 +64,11 @@ public final class RowDetails {
         content.getChildren()
                 .addAll(isOfFile ? List.of(Parts.paragraph(texts.get("ofFile"), "muted")) : aboutSlot.apply(row));
         return content;
+    }
+
+    /** Formats cells with the names of their nodes. */
+    InvestigationWords cells() {
+        return cells;
     }
 
     void dispose() {

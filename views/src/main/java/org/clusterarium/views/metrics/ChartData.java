@@ -7,7 +7,7 @@ import java.util.Map;
 import org.clusterarium.model.topology.BusMessageType;
 
 /**
- * What the charts show: one window of time of four figures.
+ * What the charts show: one window of time, for one node or for all.
  *
  * @param fromMicros left end
  * @param toMicros right end
@@ -17,6 +17,9 @@ import org.clusterarium.model.topology.BusMessageType;
  * @param messagesPerSecond bus messages sent per second, by type
  * @param lagBytes the largest distance of a replica from its master
  * @param memoryBytes used memory of the nodes that answer, together
+ * @param connections connected clients, together
+ * @param evictionsPerSecond evicted keys per second, together
+ * @param latencyMicros how long the slowest node took to answer a poll
  */
 public record ChartData(
         long fromMicros,
@@ -26,8 +29,12 @@ public record ChartData(
         List<Point> opsPerSecond,
         Map<BusMessageType, List<Point>> messagesPerSecond,
         List<Point> lagBytes,
-        List<Point> memoryBytes) {
-    public static final ChartData EMPTY = new ChartData(0, 1, 0, List.of(), List.of(), Map.of(), List.of(), List.of());
+        List<Point> memoryBytes,
+        List<Point> connections,
+        List<Point> evictionsPerSecond,
+        List<Point> latencyMicros) {
+    public static final ChartData EMPTY = new ChartData(
+            0, 1, 0, List.of(), List.of(), Map.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     public ChartData {
         faultMicros = List.copyOf(faultMicros);
@@ -37,6 +44,9 @@ public record ChartData(
         messagesPerSecond = Collections.unmodifiableMap(copy);
         lagBytes = List.copyOf(lagBytes);
         memoryBytes = List.copyOf(memoryBytes);
+        connections = List.copyOf(connections);
+        evictionsPerSecond = List.copyOf(evictionsPerSecond);
+        latencyMicros = List.copyOf(latencyMicros);
     }
 
     /** A figure at a time of the deployment's clock. */

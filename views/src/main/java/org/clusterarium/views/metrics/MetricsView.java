@@ -1,10 +1,15 @@
 package org.clusterarium.views.metrics;
 
-import java.text.NumberFormat;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -14,8 +19,10 @@ import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 import javafx.util.Subscription;
 import org.clusterarium.model.topology.BusMessageType;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.chart.ChartTheme;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.metrics.ChartData.Point;
 import org.clusterarium.views.metrics.TimeChart.Line;
 import org.clusterarium.views.page.PageView;
@@ -24,44 +31,57 @@ import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
 import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.axis.TickUnitSource;
 
-/** Four charts at once: commands per second, used memory, bus messages per second by type, replication lag. */
+/** The live charts, for all nodes or for one. A chart is hidden if the deployment lacks its figure: a simulation has no latency, for example. */
 public final class MetricsView extends StackPane {
+    private static final Set<String> ALWAYS_SHOWN = Set.of("ops", "memory", "lag");
+
     private final MetricsViewModel viewModel;
     private final Messages messages;
     private final Quantities quantities;
     private final Palette palette = new Palette();
     private final ChartTheme theme = new ChartTheme(palette);
-    private final TimeChart ops;
+    private final List<Plot> plots = new ArrayList<>();
     private final TimeChart bus;
-    private final TimeChart lag;
-    private final TimeChart memory;
     private final ChartLegend legend;
     private final PageView page;
     private final VBox busColumn;
-    private final Label opsNow = figure();
     private final Label busNow = figure();
-    private final Label lagNow = figure();
-    private final Label memoryNow = figure();
     private final Subscription updates;
+
+    /** A chart with one line, and its value at the moment shown. */
+    private record Plot(
+            String key,
+            TimeChart chart,
+            Label now,
+            VBox panel,
+            Function<ChartData, List<Point>> points,
+            LongFunction<String> words) {}
 
     public MetricsView(MetricsViewModel viewModel, Messages messages) {
         this.viewModel = viewModel;
         this.messages = messages;
         quantities = new Quantities(messages.locale());
-        NumberFormat counts = NumberFormat.getIntegerInstance(messages.locale());
-        ops = new TimeChart(theme, messages.locale(), counts, NumberAxis.createIntegerTickUnits());
-        bus = new TimeChart(theme, messages.locale(), counts, NumberAxis.createIntegerTickUnits());
-        lag = new TimeChart(theme, messages.locale(), new AxisFormat(quantities::bytes), AxisFormat.byteMarks());
-        memory = new TimeChart(theme, messages.locale(), new AxisFormat(quantities::bytes), AxisFormat.byteMarks());
+        bus = new TimeChart(
+                theme, messages.locale(), new AxisFormat(quantities::count), NumberAxis.createIntegerTickUnits());
         legend = new ChartLegend(palette);
         getStyleClass().add("metrics");
         Parts.style(this, MetricsView.class, "Metrics.css");
         busColumn = column("bus", busNow, bus);
         busColumn.getChildren().add(legend);
-        HBox upper = row(column("ops", opsNow, ops), column("memory", memoryNow, memory));
-        page = new PageView(
-                Parts.column("metrics-row", upper, row(busColumn, column("lag", lagNow, lag))), messages.locale());
+        TickUnitSource counts = NumberAxis.createIntegerTickUnits();
+        HBox upper = row(
+                plot("ops", ChartData::opsPerSecond, quantities::count, counts),
+                plot("latency", ChartData::latencyMicros, quantities::micros, counts),
+                plot("memory", ChartData::memoryBytes, quantities::bytes, AxisFormat.byteMarks()));
+        HBox lower = row(
+                plot("connections", ChartData::connections, quantities::count, counts),
+                plot("evictions", ChartData::evictionsPerSecond, quantities::count, counts),
+                plot("lag", ChartData::lagBytes, quantities::bytes, AxisFormat.byteMarks()),
+                busColumn);
+        page = new PageView(Parts.column("metrics-row", upper, lower), messages.locale());
+        page.tools(nodeChoice());
         getChildren().setAll(palette, page);
         updates = Subscription.combine(
                 viewModel.data().subscribe(this::show), palette.revision().subscribe(value -> applyTheme()));
@@ -79,11 +99,45 @@ public final class MetricsView extends StackPane {
     }
 
     private static Label figure() {
-        return Parts.paragraph("", "chart-figure");
+        return Parts.fixedLabel("", "chart-figure");
     }
 
-    private static HBox row(VBox left, VBox right) {
-        HBox row = Parts.row("metrics-row", left, right);
+    private ComboBox<Optional<NodeId>> nodeChoice() {
+        ComboBox<Optional<NodeId>> choice = new ComboBox<>();
+        choice.setId("charts-node");
+        ScreenReaderText.name(choice, messages.get("node"));
+        choice.setConverter(Parts.names(node -> node.map(viewModel::nameOf).orElse(messages.get("node.all"))));
+        choice.getItems().add(Optional.empty());
+        choice.setOnShowing(event -> {
+            Optional<NodeId> chosen = viewModel.node().get();
+            choice.getItems()
+                    .setAll(Stream.concat(
+                                    Stream.of(Optional.<NodeId>empty()),
+                                    viewModel.nodes().stream().map(Optional::of))
+                            .toList());
+            choice.setValue(chosen);
+        });
+        viewModel.node().subscribe(choice::setValue);
+        // the box has no value for a moment while its items are replaced
+        choice.valueProperty().subscribe(node -> {
+            if (node != null) {
+                viewModel.node().set(node);
+            }
+        });
+        return choice;
+    }
+
+    private VBox plot(
+            String key, Function<ChartData, List<Point>> points, LongFunction<String> words, TickUnitSource marks) {
+        TimeChart chart = new TimeChart(theme, messages.locale(), new AxisFormat(words), marks);
+        Label now = figure();
+        VBox panel = column(key, now, chart);
+        plots.add(new Plot(key, chart, now, panel, points, words));
+        return panel;
+    }
+
+    private static HBox row(VBox... panels) {
+        HBox row = Parts.row("metrics-row", panels);
         row.setPrefHeight(0);
         VBox.setVgrow(row, Priority.ALWAYS);
         return row;
@@ -95,6 +149,7 @@ public final class MetricsView extends StackPane {
         VBox.setVgrow(chart, Priority.ALWAYS);
         VBox column = Parts.column("chart-column", head, chart);
         column.getStyleClass().add("panel");
+        column.setId("chart-" + key);
         column.setMinWidth(0);
         column.setPrefWidth(320);
         HBox.setHgrow(column, Priority.ALWAYS);
@@ -103,7 +158,8 @@ public final class MetricsView extends StackPane {
     }
 
     private void applyTheme() {
-        List.of(ops, memory, bus, lag).forEach(chart -> chart.applyTheme(theme));
+        plots.forEach(plot -> plot.chart().applyTheme(theme));
+        bus.applyTheme(theme);
         legend.applyTheme();
         show(viewModel.data().get());
     }
@@ -128,10 +184,7 @@ public final class MetricsView extends StackPane {
 
     private void show(ChartData data) {
         showHeadline(data);
-        ops.show(data, List.of(new Line(messages.get("chart.ops"), theme.colour(Token.ACCENT), data.opsPerSecond())));
-        lag.show(data, List.of(new Line(messages.get("chart.lag"), theme.colour(Token.ACCENT), data.lagBytes())));
-        memory.show(
-                data, List.of(new Line(messages.get("chart.memory"), theme.colour(Token.ACCENT), data.memoryBytes())));
+        plots.forEach(plot -> draw(plot, data));
         List<Line> types = new ArrayList<>();
         data.messagesPerSecond()
                 .forEach((type, points) ->
@@ -140,14 +193,19 @@ public final class MetricsView extends StackPane {
         bus.show(data, types);
         // servers outside a cluster have no bus
         Parts.show(busColumn, !types.isEmpty());
-        OptionalDouble opsAt = at(data, data.opsPerSecond());
-        opsNow.setText(opsAt.isPresent() ? messages.get("now.ops", rounded(opsAt.getAsDouble())) : "");
-        lagNow.setText(bytes(at(data, data.lagBytes())));
-        memoryNow.setText(bytes(at(data, data.memoryBytes())));
         OptionalDouble total = data.messagesPerSecond().values().stream()
                 .flatMapToDouble(points -> at(data, points).stream())
                 .reduce(Double::sum);
-        busNow.setText(total.isPresent() ? messages.get("now.bus", rounded(total.getAsDouble())) : "");
+        busNow.setText(total.isPresent() ? rounded(total.getAsDouble()) : "");
+    }
+
+    private void draw(Plot plot, ChartData data) {
+        List<Point> points = plot.points().apply(data);
+        plot.chart()
+                .show(data, List.of(new Line(messages.get("chart." + plot.key()), theme.colour(Token.ACCENT), points)));
+        OptionalDouble now = at(data, points);
+        plot.now().setText(now.isPresent() ? plot.words().apply(Math.round(now.getAsDouble())) : Quantities.UNKNOWN);
+        Parts.show(plot.panel(), peak(points).isPresent() || ALWAYS_SHOWN.contains(plot.key()));
     }
 
     private String bytes(OptionalDouble value) {

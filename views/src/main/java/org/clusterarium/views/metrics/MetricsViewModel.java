@@ -1,27 +1,36 @@
 package org.clusterarium.views.metrics;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
+import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.health.Latencies;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TrafficCount;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.metrics.ChartData.Point;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.NodeNames;
 
 /** Figures of the last minute around the moment shown; recomputed at most four times per second. */
 public final class MetricsViewModel {
@@ -37,12 +46,33 @@ public final class MetricsViewModel {
 
     private final MomentViewModel moment;
     private final ReadOnlyObjectWrapper<ChartData> data = new ReadOnlyObjectWrapper<>(ChartData.EMPTY);
+    private final ObjectProperty<Optional<NodeId>> node = new SimpleObjectProperty<>(Optional.empty());
     private long sinceGatheredMicros = GATHER_EVERY_MICROS;
     private long seenMoment = -1;
     private long seenRevision = -1;
 
     public MetricsViewModel(MomentViewModel moment) {
         this.moment = moment;
+        node.subscribe((before, now) -> {
+            seenMoment = -1;
+            pulse(GATHER_EVERY_MICROS);
+        });
+    }
+
+    /** The node whose figures are shown; empty for all nodes together. */
+    public ObjectProperty<Optional<NodeId>> node() {
+        return node;
+    }
+
+    /** The nodes that can be chosen, by name. */
+    List<NodeId> nodes() {
+        return moment.snapshot().get().nodes().keySet().stream()
+                .sorted(Comparator.comparing(this::nameOf))
+                .toList();
+    }
+
+    String nameOf(NodeId id) {
+        return NodeNames.of(moment.snapshot().get()).of(id);
     }
 
     public ReadOnlyObjectProperty<ChartData> data() {
@@ -59,6 +89,11 @@ public final class MetricsViewModel {
         long now = moment.timeMicros().get();
         long revision = timeline.map(Timeline::revision).orElse(-1L);
         if (now != seenMoment || revision != seenRevision) {
+            if (node.get()
+                    .filter(id -> !moment.snapshot().get().nodes().containsKey(id))
+                    .isPresent()) {
+                node.set(Optional.empty());
+            }
             seenMoment = now;
             seenRevision = revision;
             sinceGatheredMicros = 0;
@@ -72,6 +107,9 @@ public final class MetricsViewModel {
         List<Point> ops = new ArrayList<>();
         List<Point> lag = new ArrayList<>();
         List<Point> memory = new ArrayList<>();
+        List<Point> connections = new ArrayList<>();
+        List<Point> evictions = new ArrayList<>();
+        EvictionRates rates = new EvictionRates();
         for (DeploymentSnapshot snapshot : timeline.snapshots(from, to)) {
             if (isIncomplete(snapshot, timeline)) {
                 continue;
@@ -79,6 +117,8 @@ public final class MetricsViewModel {
             ops.add(new Point(snapshot.timeMicros(), sum(snapshot, NodeStatus::opsPerSecond)));
             memory.add(new Point(snapshot.timeMicros(), sum(snapshot, NodeStatus::usedMemoryBytes)));
             lag.add(new Point(snapshot.timeMicros(), largestLag(snapshot)));
+            connections.add(new Point(snapshot.timeMicros(), sum(snapshot, MetricsViewModel::clients)));
+            evictions.add(new Point(snapshot.timeMicros(), sum(snapshot, rates::next)));
         }
         return new ChartData(
                 from,
@@ -86,9 +126,38 @@ public final class MetricsViewModel {
                 now,
                 faults(timeline, from, to),
                 ops,
-                messages(timeline, from, to, isInferred()),
+                node.get().isPresent() ? Map.of() : messages(timeline, from, to, isInferred()),
                 lag,
-                memory);
+                memory,
+                connections,
+                evictions,
+                latencies(from, to));
+    }
+
+    private static double clients(NodeStatus status) {
+        return status.usage().map(usage -> (double) usage.clients()).orElse(Point.UNKNOWN);
+    }
+
+    private List<Point> latencies(long from, long to) {
+        CommandLog log = moment.deployment().get().map(Deployment::commandLog).orElse(CommandLog.NONE);
+        Map<Long, Long> slowest = new TreeMap<>();
+        Latencies.bySecond(log, moment.reachableTopology(), from).forEach((id, own) -> {
+            if (isChosen(id)) {
+                own.forEach((second, micros) -> slowest.merge(second * SECOND_MICROS, micros, Math::max));
+            }
+        });
+        return slowest.entrySet().stream()
+                .filter(second -> second.getKey() <= to)
+                .map(second -> new Point(second.getKey(), second.getValue()))
+                .toList();
+    }
+
+    private boolean isChosen(NodeId id) {
+        return node.get().map(id::equals).orElse(true);
+    }
+
+    private Stream<NodeStatus> answers(DeploymentSnapshot snapshot) {
+        return snapshot.nodes().values().stream().filter(status -> status.reachable() && isChosen(status.id()));
     }
 
     /** Whether one of the first polls lacks answers, because the connections were still being opened. Its sums would show a rise that never happened. */
@@ -98,15 +167,11 @@ public final class MetricsViewModel {
                         && poll.nodes().values().stream().anyMatch(node -> !node.reachable() && !node.hasFigures());
     }
 
-    private static double sum(DeploymentSnapshot snapshot, ToDoubleFunction<NodeStatus> figure) {
-        if (hasUnreadMaster(snapshot)) {
+    private double sum(DeploymentSnapshot snapshot, ToDoubleFunction<NodeStatus> figure) {
+        if (node.get().isEmpty() && hasUnreadMaster(snapshot)) {
             return Point.UNKNOWN;
         }
-        return snapshot.nodes().values().stream()
-                .filter(NodeStatus::reachable)
-                .mapToDouble(figure)
-                .reduce(Double::sum)
-                .orElse(Point.UNKNOWN);
+        return answers(snapshot).mapToDouble(figure).reduce(Double::sum).orElse(Point.UNKNOWN);
     }
 
     /** Whether a master may serve clients although it does not answer. A sum without it would show a drop that never happened. */
@@ -121,10 +186,9 @@ public final class MetricsViewModel {
                                 !poll.answers(master.id()) && poll.process(master.id()) == ProcessState.UNKNOWN);
     }
 
-    private static double largestLag(DeploymentSnapshot snapshot) {
-        return snapshot.nodes().values().stream()
-                .filter(NodeStatus::reachable)
-                .flatMapToLong(node -> node.lagBytes().stream())
+    private double largestLag(DeploymentSnapshot snapshot) {
+        return answers(snapshot)
+                .flatMapToLong(status -> status.lagBytes().stream())
                 .asDoubleStream()
                 .max()
                 .orElse(Point.UNKNOWN);

@@ -11,6 +11,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.NodeNaming;
 import org.clusterarium.model.topology.SlotRange;
@@ -48,6 +49,10 @@ final class OperationWords {
 
     String name(NodeId node) {
         return names.of(node);
+    }
+
+    String name(NodeAddress address) {
+        return names.ofAddress(address);
     }
 
     String names(List<NodeId> nodes) {

@@ -347,7 +347,7 @@ final class RunningView extends VBox {
         }
         host.ifPresent(free -> shown.add(handOver(words, free)));
         sentinel.ifPresent(free -> shown.add(handOver(
-                words.get("running.handOver.sentinel", free.hostAndPort()),
+                words.get("running.handOver.sentinel", words.name(free)),
                 words.get("running.handOver.sentinel.help"))));
     }
 
@@ -408,7 +408,9 @@ final class RunningView extends VBox {
         }
         return free.nodes().size() == 1
                 ? handOver(words.get("running.handOver.one", nodes), words.get("running.handOver.one.help", nodes))
-                : handOver(words.get("running.handOver", free.host()), words.get("running.handOver.help", nodes));
+                : handOver(
+                        words.get("running.handOver", context.hostName(free.host())),
+                        words.get("running.handOver.help", nodes));
     }
 
     private HBox handOver(String what, String help) {

@@ -18,12 +18,11 @@ import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.preview.PlanPreview.MovePreview;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.plan.PlanPreviewView;
 import org.clusterarium.views.plan.PlanStory;
 
-/** The details of a staged plan: what will be done, the nodes before and after, and what to know. */
+/** The details of a staged plan: its result, the cautions, the steps, and the notes that hold for every such plan. */
 final class StagedBody {
     /** More lines than this are only counted. */
     private static final int MAX_LINES = 120;
@@ -34,28 +33,34 @@ final class StagedBody {
     private final Region steps;
     private final Region nodes;
     private final Region risks;
+    private final Node details;
+    private final boolean changesNodes;
 
     /** @param counts the number field of each source and target. It outlives this body, so that a late figure does not erase what the user is typing */
-    StagedBody(StripContext context, StagedPlan plan, Map<List<NodeId>, SlotCountField> counts) {
+    StagedBody(
+            StripContext context, StagedPlan plan, PlanPreviewView preview, Map<List<NodeId>, SlotCountField> counts) {
         this.context = context;
         this.counts = counts;
         counts.keySet()
                 .retainAll(plan.plan().moves().stream().map(StagedBody::ends).collect(Collectors.toSet()));
         words = context.words(plan.plan());
-        PlanPreviewView preview = new PlanPreviewView(context.messages().locale());
+
         PlanStory story = context.storyBuilder().build(plan.plan(), plan.preview());
         steps = steps(plan);
         nodes = preview.nodes(story);
         risks = risks(plan, preview, story);
+        details = preview.details(story);
+        changesNodes = !story.nodes().isEmpty();
     }
 
-    /** The risks come first: the user must see them without scrolling. */
-    Region scrolled() {
-        return new DetailsScroll(Parts.column(
-                "operation-stack",
+    List<Node> parts() {
+        Region result = section("staged.nodes", nodes, "staged-nodes");
+        Parts.show(result, changesNodes);
+        return List.of(
+                result,
                 section("staged.risks", risks, "staged-risks"),
                 section("staged.moves", steps, "staged-steps"),
-                section("staged.nodes", nodes, "staged-nodes")));
+                details);
     }
 
     private Region section(String title, Region content, String id) {

@@ -14,16 +14,17 @@ import javafx.scene.control.ProgressIndicator;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
+import org.clusterarium.views.plan.PlanPreviewView;
 
 /** Shows the staged plan: its totals, the details, and buttons at the bottom. */
 final class StagedView extends VBox {
@@ -37,7 +38,12 @@ final class StagedView extends VBox {
     private final Button operate;
     private final PaceControl pace;
     private final AtomicBox atomic;
-    private final Label summary = Parts.paragraph("", "operation-summary");
+    private final VBox summary = new VBox();
+    private final VBox body = Parts.column("operation-stack");
+    /** Outlives each preview, so that a new one does not scroll away what the user reads or edits. */
+    private final DetailsScroll scroll = new DetailsScroll(body);
+
+    private final PlanPreviewView preview;
     private Label surveyProgress = new Label();
     private Pill keysSeen = new Pill("", Tone.INFO);
     private final Subscription subscription;
@@ -52,6 +58,8 @@ final class StagedView extends VBox {
         setId("staged-plan");
         getStyleClass().add("operation-part");
         summary.setId("staged-summary");
+        preview = new PlanPreviewView(words.locale());
+        VBox.setVgrow(scroll, Priority.ALWAYS);
         pace = new PaceControl(words);
         pace.setOnChange(model.pace()::set);
         atomic = new AtomicBox("staged-atomic", words.locale());
@@ -89,11 +97,11 @@ final class StagedView extends VBox {
             Parts.show(pace, plan.get().hasPace());
             List<Node> parts = new ArrayList<>(header(plan.get(), isSurveying));
             if (folded.get()) {
-                parts.add(StripContext.filler());
+                parts.addAll(List.of(summary, StripContext.filler()));
             } else {
-                Region body = new StagedBody(context, plan.get(), counts).scrolled();
-                VBox.setVgrow(body, Priority.ALWAYS);
-                parts.addAll(List.of(body, pace, atomic));
+                body.getChildren().setAll(summary);
+                body.getChildren().addAll(new StagedBody(context, plan.get(), preview, counts).parts());
+                parts.addAll(List.of(scroll, pace, atomic));
             }
             model.harms().forEach(harm -> parts.add(consent(harm)));
             // put the operate-mode button above the last row, so that the row stays in place when it disappears
@@ -114,6 +122,7 @@ final class StagedView extends VBox {
             getChildren().setAll(surveyLine());
         } else {
             getChildren().clear();
+            scroll.setVvalue(0);
         }
     }
 
@@ -153,7 +162,7 @@ final class StagedView extends VBox {
         summarize();
         FlowPane pills = Parts.flow(pills(plan, isSurveying).toArray(Node[]::new));
         Parts.show(pills, !pills.getChildren().isEmpty());
-        return List.of(StripContext.row(title, Parts.gap(), context.fold(folded)), summary, pills);
+        return List.of(StripContext.row(title, Parts.gap(), context.fold(folded)), pills);
     }
 
     private void showTools(StagedPlan plan) {
@@ -174,8 +183,16 @@ final class StagedView extends VBox {
         model.staged()
                 .staged()
                 .get()
-                .ifPresent(
-                        plan -> summary.setText(words.summary(plan, model.pace().get())));
+                .ifPresent(plan -> summary.getChildren()
+                        .setAll(
+                                folded.get()
+                                        ? Parts.paragraph(
+                                                words.summary(plan, model.pace().get()), "operation-summary")
+                                        : PlanPreviewView.facts(context.storyBuilder()
+                                                .facts(
+                                                        plan.plan(),
+                                                        plan.preview(),
+                                                        plan.time(model.pace().get())))));
     }
 
     private List<Node> pills(StagedPlan plan, boolean isSurveying) {

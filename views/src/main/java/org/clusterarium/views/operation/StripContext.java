@@ -11,9 +11,12 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.DisabledHints;
 import org.clusterarium.views.control.NodeGlyph;
@@ -59,6 +62,20 @@ public record StripContext(
         return new OperationWords(messages, story.names(plan));
     }
 
+    /** What the picture calls the host that a plan gives by its name or address. */
+    String hostName(String host) {
+        DeploymentSnapshot now = moment.snapshot().get();
+        return NodeNames.of(now)
+                .real()
+                .host(now.hosts().stream()
+                        .map(HostStatus::host)
+                        .filter(known -> known.address().equals(host))
+                        .map(Host::name)
+                        .distinct()
+                        .reduce((one, other) -> host)
+                        .orElse(host));
+    }
+
     PlanStoryBuilder storyBuilder() {
         return new PlanStoryBuilder(NodeNames.of(moment.snapshot().get()), moment.shards(), messages.locale());
     }
@@ -73,14 +90,18 @@ public record StripContext(
                 .orElse(true);
         NodeGlyph glyph = new NodeGlyph();
         glyph.show(master, false, moment.shards().of(node));
-        HBox tag = Parts.row("node-tag", glyph, Parts.fixedLabel(words(plan).name(node)));
-        tag.setMinWidth(Region.USE_PREF_SIZE);
+        HBox tag = Parts.row("node-tag", glyph, Parts.paragraph(words(plan).name(node)));
         return tag;
     }
 
     /** The source and the target of a move. Long names take two lines. */
     FlowPane pair(Plan plan, SlotMove move) {
-        return Parts.flow(tag(plan, move.source()), new FontIcon("mdi2a-arrow-right"), tag(plan, move.target()));
+        HBox source = tag(plan, move.source());
+        HBox target = tag(plan, move.target());
+        FlowPane pair = Parts.flow(source, new FontIcon("mdi2a-arrow-right"), target);
+        Parts.keepWithin(source, pair);
+        Parts.keepWithin(target, pair);
+        return pair;
     }
 
     Button button(String id, String icon, Runnable action, String... styles) {

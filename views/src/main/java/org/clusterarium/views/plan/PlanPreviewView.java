@@ -3,11 +3,13 @@ package org.clusterarium.views.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Pos;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -25,11 +27,15 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.Quantities;
 
-/** What a plan would do: figures, risks, every node before and after, the steps. As high as its content; put it into a scroll pane. */
+/** What a plan would do: facts, every node before and after, cautions, the steps. As high as its content; put it into a scroll pane. */
 public final class PlanPreviewView extends VBox {
     private static final int MAX_NODES = 40;
     private static final int MAX_STEPS = 60;
 
+    /** A longer name leaves no room beside it for a node's change, which then goes below the name. */
+    private static final int SHORT_NAME = 10;
+
+    private final BooleanProperty showsDetails = new SimpleBooleanProperty();
     private final Messages texts;
     private final Quantities quantities;
 
@@ -43,16 +49,18 @@ public final class PlanPreviewView extends VBox {
     /** Shows a plan. */
     public void show(PlanStory story) {
         List<Node> parts = new ArrayList<>();
-        parts.add(figures(story));
-        parts.add(section("section.risks"));
-        parts.add(warnings(story));
+        parts.add(facts(story.facts()));
         if (!story.nodes().isEmpty()) {
             boolean showsSlots = story.nodes().stream().anyMatch(node -> node.before() + node.after() > 0);
             parts.add(section(showsSlots ? "section.nodes" : "section.roles"));
             parts.add(nodes(story));
         }
-        parts.add(section("section.steps"));
-        parts.add(steps(story.steps()));
+        parts.addAll(List.of(
+                section("section.risks"),
+                warnings(story),
+                section("section.steps"),
+                steps(story.steps()),
+                details(story)));
         getChildren().setAll(parts);
     }
 
@@ -60,21 +68,37 @@ public final class PlanPreviewView extends VBox {
         return Parts.label(texts.get(key), "section-title");
     }
 
-    private static Node figures(PlanStory story) {
-        FlowPane row = new FlowPane();
-        row.getStyleClass().add("plan-figures");
-        for (PlanStory.Figure figure : story.figures()) {
-            Label value = Parts.label(figure.value(), "plan-figure");
-            Label unit = Parts.label(figure.unit(), "muted");
-            HBox both = Parts.row("plan-figure-box", value, unit);
-            row.getChildren().add(both);
+    /** Builds only the table of facts. */
+    public static Region facts(List<PlanStory.Fact> facts) {
+        VBox table = new VBox();
+        for (PlanStory.Fact fact : facts) {
+            Label value = Parts.paragraph(fact.value(), "plan-fact-value");
+            table.getChildren().add(Parts.row("plan-fact", Parts.fixedLabel(fact.name(), "muted"), Parts.gap(), value));
         }
-        return row;
+        return table;
+    }
+
+    /** Builds the notes that hold for every such plan, behind a link. Once opened, they stay open when the plan is shown again. */
+    public Node details(PlanStory story) {
+        VBox notes = Parts.column("plan-list");
+        story.notes().forEach(note -> notes.getChildren().add(reason(note)));
+        Parts.show(notes, showsDetails.get());
+        Hyperlink link = new Hyperlink(texts.get("details"));
+        link.setId("plan-details");
+        link.setOnAction(event -> {
+            showsDetails.set(!showsDetails.get());
+            Parts.show(notes, showsDetails.get());
+        });
+        VBox details = Parts.column("plan-list", link, notes);
+        Parts.show(details, !story.notes().isEmpty());
+        return details;
     }
 
     /** Builds only the risks, for a view that lays out the other parts itself. */
     public Node warnings(PlanStory story) {
-        return Parts.column("plan-list", risks(story), reason(story.examined()));
+        Label examined = reason(story.examined());
+        Parts.show(examined, !story.examined().isEmpty());
+        return Parts.column("plan-list", risks(story), examined);
     }
 
     private Node risks(PlanStory story) {
@@ -112,40 +136,16 @@ public final class PlanPreviewView extends VBox {
                 .orElse(0);
         int row = 0;
         String host = "";
+        boolean hasLongNames =
+                story.nodes().stream().anyMatch(node -> node.name().length() > SHORT_NAME);
         for (NodeLine node : story.nodes().stream().limit(MAX_NODES).toList()) {
             String place = story.hosts().getOrDefault(node.id(), "");
             if (!place.equals(host)) {
                 host = place;
-                Label title = Parts.label(texts.get("host", host), "muted", "plan-host");
+                Label title = Parts.paragraph(texts.get("host", host), "muted", "plan-host");
                 grid.add(title, 0, row++, 4, 1);
             }
-            NodeGlyph glyph = new NodeGlyph();
-            glyph.show(node.master(), false, node.shard());
-            Label name = Parts.fixedLabel(node.name());
-            name.getStyleClass().add(node.changed() ? "strong" : "muted");
-            SlotBar bar = new SlotBar(node.before(), node.after(), Math.max(1, maxSlots), node.shard());
-            GridPane.setHgrow(bar, Priority.ALWAYS);
-            Label change = Parts.paragraph(node.change());
-            if (!node.changed()) {
-                change.getStyleClass().add("muted");
-            }
-            boolean drawn = node.before() + node.after() > 0;
-            grid.addRow(row, glyph, name);
-            if (drawn) {
-                grid.add(bar, 2, row);
-                VBox both = new VBox(change);
-                // where there is little room the bar gives way first
-                GridPane.setHgrow(both, Priority.SOMETIMES);
-                both.setAlignment(Pos.CENTER_LEFT);
-                node.load().ifPresent(load -> {
-                    Label share = Parts.fixedLabel(load, "muted", "small");
-                    both.getChildren().add(share);
-                });
-                grid.add(both, 3, row);
-            } else {
-                grid.add(change, 2, row, 2, 1);
-            }
-            row++;
+            row = addNode(grid, row, node, maxSlots, hasLongNames);
         }
         int hidden = story.unchanged() + Math.max(0, story.nodes().size() - MAX_NODES);
         VBox box = Parts.column("plan-list", grid);
@@ -153,6 +153,37 @@ public final class PlanPreviewView extends VBox {
             box.getChildren().add(Parts.label(texts.get("more", quantities.count(hidden), row), "muted"));
         }
         return box;
+    }
+
+    /** Returns the next free row. */
+    private static int addNode(GridPane grid, int firstRow, NodeLine node, int maxSlots, boolean isBelowName) {
+        NodeGlyph glyph = new NodeGlyph();
+        glyph.show(node.master(), false, node.shard());
+        grid.add(glyph, 0, firstRow);
+        String emphasis = node.changed() ? "strong" : "muted";
+        grid.add(
+                isBelowName ? Parts.paragraph(node.name(), emphasis) : Parts.fixedLabel(node.name(), emphasis),
+                1,
+                firstRow,
+                isBelowName ? 3 : 1,
+                1);
+        int row = isBelowName ? firstRow + 1 : firstRow;
+        int column = isBelowName ? 1 : 2;
+        VBox change =
+                new VBox(node.changed() ? Parts.paragraph(node.change()) : Parts.paragraph(node.change(), "muted"));
+        change.setAlignment(Pos.CENTER_LEFT);
+        if (node.before() + node.after() > 0) {
+            SlotBar bar = new SlotBar(node.before(), node.after(), Math.max(1, maxSlots), node.shard());
+            // where there is little room the bar gives way first
+            GridPane.setHgrow(bar, Priority.ALWAYS);
+            GridPane.setHgrow(change, Priority.SOMETIMES);
+            node.load().map(PlanPreviewView::reason).ifPresent(change.getChildren()::add);
+            grid.add(bar, column, row);
+            grid.add(change, 3, row);
+        } else {
+            grid.add(change, column, row, 4 - column, 1);
+        }
+        return row + 1;
     }
 
     private Node steps(List<PlanStory.Step> steps) {

@@ -9,26 +9,28 @@ import org.clusterarium.model.topology.NodeId;
 /**
  * A plan as it is shown to people, ready to be drawn.
  *
- * @param figures how much is moved and how long it takes
+ * @param facts which nodes take part, how much is moved and how long it takes
  * @param nodes those that change, and the others where there are few
  * @param unchanged how many unchanged nodes are left out of that list
  * @param steps in order
- * @param warnings the worst first
- * @param examined which checks are behind the warnings, as a sentence
+ * @param warnings those about this plan, the worst first
+ * @param notes what holds for every such plan
+ * @param examined which checks lacked their facts, as a sentence; empty if none did
  * @param keysSeen whether the warnings are complete, so that a key scan would add none
  * @param hosts each node's host if the plan places the nodes, which are then ordered by host; otherwise empty
  */
 public record PlanStory(
-        List<Figure> figures,
+        List<Fact> facts,
         List<NodeLine> nodes,
         int unchanged,
         List<Step> steps,
         List<Warning> warnings,
+        List<String> notes,
         String examined,
         boolean keysSeen,
         Map<NodeId, String> hosts) {
-    /** A number with its unit in words. */
-    public record Figure(String value, String unit) {}
+    /** A row of the table that a plan begins with. */
+    public record Fact(String name, String value) {}
 
     /**
      * A step of the plan.
@@ -64,7 +66,8 @@ public record PlanStory(
     public record Warning(Risk.Level level, String word, String text) {}
 
     public PlanStory {
-        figures = List.copyOf(figures);
+        facts = List.copyOf(facts);
+        notes = List.copyOf(notes);
         nodes = List.copyOf(nodes);
         steps = List.copyOf(steps);
         warnings = List.copyOf(warnings);

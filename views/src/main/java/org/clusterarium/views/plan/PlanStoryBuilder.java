@@ -8,11 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
+import org.clusterarium.model.preview.MoveRates.Estimate;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.PlanPreview.NodeChange;
 import org.clusterarium.model.preview.PlanPreview.NodeState;
@@ -23,9 +26,10 @@ import org.clusterarium.model.topology.NodeNaming;
 import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.model.topology.ShortNames;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.views.plan.PlanStory.Figure;
+import org.clusterarium.views.plan.PlanStory.Fact;
 import org.clusterarium.views.plan.PlanStory.NodeLine;
 import org.clusterarium.views.plan.PlanStory.Warning;
+import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.PlanWords;
@@ -35,6 +39,8 @@ import org.clusterarium.views.words.Quantities;
 public final class PlanStoryBuilder {
     /** With so few nodes in all, the unchanged ones are shown as well. */
     private static final int SMALL_CLUSTER = 8;
+
+    private static final int MAX_LISTED = 3;
 
     private final NodeNames names;
     private final ShardNumbering shards;
@@ -76,8 +82,15 @@ public final class PlanStoryBuilder {
                         .thenComparing(NodeLine::name))
                 .toList();
         int changed = (int) all.stream().filter(NodeLine::changed).count();
+        boolean isAllExamined = preview.checks(false).isEmpty();
+        List<String> notes = Stream.concat(
+                        preview.risks().stream()
+                                .filter(PlanStoryBuilder::isRoutine)
+                                .map(words::risk),
+                        Stream.of(words.examined(preview)).filter(any -> isAllExamined))
+                .toList();
         return new PlanStory(
-                figures(plan, preview),
+                facts(plan, preview, preview.time()),
                 shown,
                 all.size() - Math.max(changed, shown.size()),
                 plan.steps().stream()
@@ -88,7 +101,8 @@ public final class PlanStoryBuilder {
                                         : Optional.empty()))
                         .toList(),
                 warnings(preview.risks(), words),
-                words.examined(preview),
+                notes,
+                isAllExamined ? "" : words.examined(preview),
                 preview.keysSeen(),
                 hosts);
     }
@@ -100,21 +114,53 @@ public final class PlanStoryBuilder {
                 : Map.of();
     }
 
-    private List<Figure> figures(Plan plan, PlanPreview preview) {
-        List<Figure> figures = new ArrayList<>();
+    /** @param time how long the moves take at the chosen pace */
+    public List<Fact> facts(Plan plan, PlanPreview preview, Estimate time) {
+        List<Fact> facts = new ArrayList<>();
         int slots = plan.movedSlots().size();
         if (slots > 0) {
-            figures.add(new Figure(quantities.count(slots), texts.get("figure.slots")));
-            preview.movedKeys()
-                    .ifPresent(keys -> figures.add(new Figure(quantities.count(keys), texts.get("figure.keys"))));
-            preview.movedBytes()
-                    .ifPresent(bytes -> figures.add(new Figure(quantities.bytes(bytes), texts.get("figure.bytes"))));
-            figures.add(new Figure(quantities.duration(preview.time()), texts.get("figure.time")));
+            facts.add(fact("from", list(plan, plan.moves().stream().map(SlotMove::source))));
+            facts.add(fact("to", list(plan, plan.moves().stream().map(SlotMove::target))));
+            List<String> amounts = new ArrayList<>(List.of(texts.get("amount.slots", slots)));
+            preview.movedKeys().ifPresent(keys -> amounts.add(texts.get("amount.keys", keys)));
+            preview.movedBytes().ifPresent(bytes -> amounts.add(quantities.bytes(bytes)));
+            facts.add(fact("moves", String.join(" · ", amounts)));
+            facts.add(fact("time", quantities.duration(time)));
+        } else {
+            if (preview.nodes().stream().anyMatch(NodeChange::isChanged)) {
+                facts.add(fact(
+                        "nodes",
+                        list(
+                                plan,
+                                preview.nodes().stream()
+                                        .filter(NodeChange::isChanged)
+                                        .map(NodeChange::node))));
+            }
+            facts.add(fact("steps", quantities.count(plan.steps().size())));
         }
-        figures.add(new Figure(
-                quantities.count(plan.steps().size()),
-                texts.get("figure.steps", plan.steps().size())));
-        return figures;
+        return facts;
+    }
+
+    private Fact fact(String key, String value) {
+        return new Fact(texts.get("fact." + key), value);
+    }
+
+    private String list(Plan plan, Stream<NodeId> nodes) {
+        return new FindingWords(language, names(plan), MAX_LISTED)
+                .nodes(nodes.distinct().toList());
+    }
+
+    /** Whether a note holds for every plan of its kind, and so tells nothing about this one. */
+    private static boolean isRoutine(Risk risk) {
+        return switch (risk) {
+            case Risk.ByServers _,
+                    Risk.RolesSaved _,
+                    Risk.Emptied _,
+                    Risk.SpareMigrates _,
+                    Risk.FullSync _,
+                    Risk.FailoverBlocked _ -> true;
+            default -> false;
+        };
     }
 
     private NodeLine line(
@@ -174,7 +220,7 @@ public final class PlanStoryBuilder {
     private List<Warning> warnings(List<Risk> risks, PlanWords words) {
         List<Warning> warnings = new ArrayList<>();
         for (Risk risk : risks) {
-            if (!belongsToCombinedWarning(risk)) {
+            if (!belongsToCombinedWarning(risk) && !isRoutine(risk)) {
                 warnings.add(new Warning(risk.level(), words.level(risk.level()), words.risk(risk)));
             }
         }

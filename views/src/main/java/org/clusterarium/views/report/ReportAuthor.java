@@ -23,6 +23,7 @@ import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.views.history.ChronicleEntry;
 import org.clusterarium.views.history.HistoryWords;
 import org.clusterarium.views.history.Review;
+import org.clusterarium.views.words.Advice;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.IncidentWords;
 import org.clusterarium.views.words.Messages;
@@ -143,7 +144,7 @@ public final class ReportAuthor {
             blocks.add(new Block.Heading(
                     3, texts.get("finding", findings.severity(alike.getFirst().severity()), what)));
             addParagraph(findings.why(alike.getFirst()));
-            addParagraph(findings.help(alike.getFirst()));
+            addParagraph(Advice.of(findings, facts.health(), facts.state()).on(alike));
         });
         findings.describeGrouped(facts.health().accepted())
                 .values()

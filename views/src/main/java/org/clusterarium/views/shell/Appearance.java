@@ -3,10 +3,12 @@ package org.clusterarium.views.shell;
 import java.util.List;
 import java.util.Locale;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.views.theme.Palette;
@@ -24,6 +26,7 @@ public final class Appearance {
     private final BooleanProperty reduceMotion = new SimpleBooleanProperty();
     private final IntegerProperty zoomPercent = new SimpleIntegerProperty();
     private final BooleanProperty maximized = new SimpleBooleanProperty();
+    private final DoubleProperty columnEm = new SimpleDoubleProperty();
     private final BooleanProperty presenting = new SimpleBooleanProperty();
     private final ObjectProperty<Runnable> onSettingsChanged = new SimpleObjectProperty<>(() -> {});
     private final WindowSize size;
@@ -35,8 +38,9 @@ public final class Appearance {
         reduceMotion.set(settings.reduceMotion());
         zoomPercent.set(settings.zoomPercent());
         maximized.set(settings.isMaximized());
+        columnEm.set(settings.columnEm());
         size = new WindowSize(settings);
-        List.of(theme, language, reduceMotion, zoomPercent, maximized)
+        List.of(theme, language, reduceMotion, zoomPercent, maximized, columnEm)
                 .forEach(choice -> choice.subscribe(
                         (before, after) -> onSettingsChanged.get().run()));
     }
@@ -66,6 +70,11 @@ public final class Appearance {
     /** Size of the window's font in pixels.  */
     public double em() {
         return zoomPercent.get() * (presenting.get() ? Palette.BASE_FONT_SIZE : size.font()) / 100;
+    }
+
+    /** The width that the user has given the right column, in em. */
+    DoubleProperty columnEm() {
+        return columnEm;
     }
 
     public void zoomIn() {
@@ -125,6 +134,7 @@ public final class Appearance {
                 presenting.get() ? usualZoomPercent : zoomPercent.get(),
                 size.width(),
                 size.height(),
-                maximized.get());
+                maximized.get(),
+                columnEm.get());
     }
 }

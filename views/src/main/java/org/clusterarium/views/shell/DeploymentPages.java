@@ -109,6 +109,7 @@ final class DeploymentPages {
                 subject,
                 new InvestigationViewModel(of.window().moment(), of.window().windowThread(), subject::query),
                 of.language(),
+                of.window().names(),
                 id,
                 of.window().saveTable()::get);
         view.filter().bindBidirectional(of.window().navigation().filter(id));
@@ -118,7 +119,8 @@ final class DeploymentPages {
     /** The slow log page. It has its own key details, because the selected row's key may differ from the one on the keys page. */
     private static Content slowLog(Context of) {
         KeyDetailsViewModel key = of.window().keys().newDetails();
-        Content page = investigation(of, "slowlog", new SlowLogSubject(of.language(), now(of), key));
+        Content page = investigation(
+                of, "slowlog", new SlowLogSubject(of.language(), of.window().names(), now(of), key));
         return new Content(page.view(), page.pulse(), () -> {
             page.dispose().run();
             key.dispose();
@@ -132,6 +134,7 @@ final class DeploymentPages {
                 "clients",
                 new ClientsSubject(
                         of.language(),
+                        window.names(),
                         window.moment(),
                         (worked, outcome) -> window.onWindowThread(() -> window.showNotice(
                                 new Notice(worked ? Notice.Severity.INFO : Notice.Severity.WARNING, outcome)))));
@@ -144,6 +147,7 @@ final class DeploymentPages {
                 "configuration",
                 new ConfigurationSubject(
                         of.language(),
+                        window.names(),
                         (option, value, nodes, rewrite, problem) -> window.moment()
                                 .deployment()
                                 .get()
@@ -158,13 +162,16 @@ final class DeploymentPages {
     }
 
     private static Content latency(Context of) {
-        return investigation(of, "latency", nodes -> new Reporter(of.language()).latency(nodes));
+        return investigation(
+                of, "latency", nodes -> new Reporter(of.language(), of.window().names()).latency(nodes));
     }
 
     private static Content hotKeys(Context of) {
         WindowViewModel window = of.window();
-        HotKeysViewModel model =
-                new HotKeysViewModel(window.moment(), window.windowThread(), new Reporter(of.language())::hotKeys);
+        HotKeysViewModel model = new HotKeysViewModel(
+                window.moment(),
+                window.windowThread(),
+                new Reporter(of.language(), of.window().names())::hotKeys);
         HotKeysView view = new HotKeysView(model, of.language(), rowDetails(of));
         return new Content(view, elapsed -> view.pulse(), view::dispose);
     }
@@ -246,6 +253,7 @@ final class DeploymentPages {
     private static final class Sheet extends StackPane {
         Sheet(Region content) {
             super(content);
+            setMinWidth(0);
         }
 
         @Override

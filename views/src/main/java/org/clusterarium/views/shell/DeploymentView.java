@@ -47,6 +47,7 @@ final class DeploymentView extends StackPane {
     private final PictureView picture;
     private final OperationStrip strip;
     private final SideColumn column;
+    private final ColumnGrip grip;
     private final HeadlineView headline;
     private final TimelineView timeline;
     private final BooleanBinding mapReplacesTimeline;
@@ -83,7 +84,8 @@ final class DeploymentView extends StackPane {
         body.setMinSize(0, 0);
         body.setPrefWidth(0);
         HBox.setHgrow(body, Priority.ALWAYS);
-        HBox middle = Parts.row("pictures", body, column);
+        grip = new ColumnGrip(window.appearance(), column, this, texts.get("column.width"));
+        HBox middle = new HBox(body, grip, column);
         middle.setMinHeight(0);
         middle.setPrefHeight(0);
         VBox.setVgrow(middle, Priority.ALWAYS);
@@ -287,6 +289,7 @@ final class DeploymentView extends StackPane {
         room.dispose();
         headline.dispose();
         picture.dispose();
+        grip.dispose();
         column.dispose();
         drawer.dispose();
     }

@@ -11,7 +11,6 @@ import org.clusterarium.views.chaos.ChaosView;
 import org.clusterarium.views.chaos.ChaosViewModel;
 import org.clusterarium.views.chaos.ReportView;
 import org.clusterarium.views.control.Changes;
-import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.SteadyScroll;
 import org.clusterarium.views.futures.FuturesView;
@@ -31,6 +30,9 @@ import org.clusterarium.views.words.Messages;
 /** Makes the pages of the tab Live: those of the column, and the tables. */
 final class LivePages {
 
+    /** With less room than this below the chaos panel, the whole page scrolls instead of the story alone; in em. */
+    private static final double STORY_EM = 11;
+
     private LivePages() {}
 
     /** The chaos panel above the story.  */
@@ -40,11 +42,11 @@ final class LivePages {
         ChaosViewModel model = new ChaosViewModel(window.moment(), context.lab(), context.language());
         ChaosView panel = new ChaosView(model, texts);
         panel.setOnFork(window.simulating()::fork);
-        DetailsScroll faults = new DetailsScroll(panel);
+
         ReportView story = new ReportView(window.moment(), texts, texts.get("story.none"));
-        story.setPrefHeight(0);
+
         VBox.setVgrow(story, Priority.ALWAYS);
-        ScrollPane page = DeploymentPages.scrolling(Parts.column("state-column", faults, story));
+        ScrollPane page = DeploymentPages.scrolling(Parts.column("state-column", panel, story));
 
         Subscription updates = Subscription.combine(
                 model.report().subscribe(story::show),
@@ -52,14 +54,21 @@ final class LivePages {
                         .snapshot()
                         .map(ChaosViewModel::hintKey)
                         .subscribe(key -> story.setPlaceholder(texts.get(key))),
-                window.navigation().chaos().subscribe(isOpen -> Parts.show(faults, isOpen)),
+                window.navigation().chaos().subscribe(isOpen -> Parts.show(panel, isOpen)),
+                Changes.follow(
+                        () -> story.setWhole(panel.isVisible()
+                                && page.getHeight() - panel.getHeight()
+                                        < STORY_EM * window.appearance().em()),
+                        page.heightProperty(),
+                        panel.heightProperty(),
+                        panel.visibleProperty()),
                 panel::dispose);
         return new Content(page, elapsed -> {}, updates::unsubscribe);
     }
 
     static Content state(Context context) {
         StateColumn view = new StateColumn(context);
-        return new Content(DeploymentPages.scrolling(view), view::pulse, view::dispose);
+        return new Content(view.page(), view::pulse, view::dispose);
     }
 
     static Content whatIf(Context context) {

@@ -1,6 +1,7 @@
 package org.clusterarium.views.shell;
 
 import java.util.Optional;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.Priority;
@@ -30,6 +31,8 @@ final class SideColumn extends VBox {
 
     /** A shorter column has room for only one of the chaos panel and the steps of an operation; in em. */
     private static final double MIN_HEIGHT_FOR_BOTH = 52;
+
+    private static final PseudoClass BELOW_PAGE = PseudoClass.getPseudoClass("below-page");
 
     private final WindowViewModel window;
     private final Navigation navigation;
@@ -61,6 +64,8 @@ final class SideColumn extends VBox {
         this.strip = strip;
         this.lessonColumn = lessonColumn;
         setId("side-column");
+        setMinWidth(USE_PREF_SIZE);
+        setMaxWidth(USE_PREF_SIZE);
         pages = new SectionsView(Place.LIVE, context);
         Messages texts = context.texts(InspectorView.class, "Inspector");
         selected = new InspectorViewModel(window.moment(), window.selection(), texts);
@@ -143,6 +148,7 @@ final class SideColumn extends VBox {
         VBox holder = hasLesson && !hasPage ? lessonColumn : this;
         placeStrip(holder, stripFillsColumn);
         Parts.show(pagePanel, hasPage && !stripFillsColumn);
+        strip.pseudoClassStateChanged(BELOW_PAGE, pagePanel.isVisible());
         Parts.show(this, hasPage || getChildren().contains(strip));
         boolean hasDetails =
                 (selected.node().get().isPresent() || selected.slot().get().isPresent())

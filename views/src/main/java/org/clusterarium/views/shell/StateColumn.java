@@ -1,16 +1,14 @@
 package org.clusterarium.views.shell;
 
 import java.time.ZoneId;
-import javafx.css.PseudoClass;
+import java.util.List;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.chaos.ChaosView;
 import org.clusterarium.views.chaos.ChaosViewModel;
 import org.clusterarium.views.chaos.ReportView;
-import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.doctor.DoctorView;
 import org.clusterarium.views.doctor.DoctorViewModel;
@@ -19,16 +17,11 @@ import org.clusterarium.views.whatif.NextFailureView;
 import org.clusterarium.views.whatif.WhatIfView;
 import org.clusterarium.views.words.Messages;
 
-/** The side column's state page: the findings, the effect of the next host failure, and the story of recent events. */
+/** The side column's state page: the findings, the story of recent events, and the effect of the next host failure. They scroll together. */
 final class StateColumn extends VBox {
     private static final int MAX_HOSTS = 100;
-    /** In a lower column, as beside a failed plan, the story leaves room for the first finding and its button. */
-    private static final double ROOMY_EM = 26;
-
-    private static final PseudoClass SHORT = PseudoClass.getPseudoClass("short");
-    private static final PseudoClass RECORDED = PseudoClass.getPseudoClass("recorded");
-
     private final WindowViewModel window;
+    private final ScrollPane page = DeploymentPages.scrolling(this);
     private final DoctorView findings;
     private final NextFailureView next;
     private final HealthViewModel health;
@@ -47,27 +40,27 @@ final class StateColumn extends VBox {
         ReportView story = new ReportView(window.moment(), storyTexts, storyTexts.get("story.none.remote"));
         next = new NextFailureView(
                 window.simulating().whatIf(context.language()).losses(), context.texts(WhatIfView.class, "WhatIf"));
-        ScrollPane checks = new DetailsScroll(Parts.column("state-column", findings, next));
-        // the story keeps its minimum height, however many findings there are
-        story.setPrefHeight(0);
-        VBox.setVgrow(story, Priority.ALWAYS);
+        story.setWhole(true);
         getStyleClass().add("state-column");
-        getChildren().setAll(checks, story);
-        heightProperty()
-                .subscribe(height -> story.pseudoClassStateChanged(
-                        SHORT,
-                        height.doubleValue() < ROOMY_EM * window.appearance().em()));
+        setMinWidth(0);
         updates = Subscription.combine(
-                // give the story more height in a recording, because users open a recording to read it
+                // users open a recording to read its story
                 window.moment()
                         .deployment()
-                        .subscribe(shown -> story.pseudoClassStateChanged(
-                                RECORDED, window.moment().isRecording())),
+                        .subscribe(shown -> getChildren()
+                                .setAll(
+                                        window.moment().isRecording()
+                                                ? List.of(story, findings, next)
+                                                : List.of(findings, story, next))),
                 // the worst finding comes first, and a new state must bring it into view
                 health.verdict()
                         .map(verdict -> verdict.map(one -> one.health().state()))
-                        .subscribe(state -> checks.setVvalue(0)),
+                        .subscribe(state -> page.setVvalue(0)),
                 events.report().subscribe(story::show));
+    }
+
+    ScrollPane page() {
+        return page;
     }
 
     void pulse(long elapsedWallMicros) {

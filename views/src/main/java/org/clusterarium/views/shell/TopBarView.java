@@ -272,6 +272,10 @@ final class TopBarView extends HBox {
         fit();
         showIfNeeded(label, pills.label() != ConnectionLabel.NONE);
         label.setText(pills.label().name());
+        label.setTone(
+                pills.label() == ConnectionLabel.PROD && pills.mode().equals(Optional.of(ConnectionMode.OPERATE))
+                        ? Tone.DANGER
+                        : Tone.MUTED);
         pills.mode().ifPresent(known -> {
             Pill.setTone(mode, known == ConnectionMode.OPERATE ? Tone.INFO : Tone.MUTED);
             boolean isSwitch = dialogs.current().isPresent();

@@ -15,6 +15,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Clip;
@@ -50,6 +51,7 @@ final class WindowContent extends StackPane {
     private final WizardDialogs wizards;
     private Optional<ConfirmView> confirmation = Optional.empty();
     private final DragGhost ghost;
+    private final Region productionFrame = new Region();
     private final ActionRegistry registry;
     private final BorderPane page = new BorderPane();
     private final KeyboardFocus focus = new KeyboardFocus(this, page, this::hasDialog);
@@ -96,7 +98,10 @@ final class WindowContent extends StackPane {
         setMinSize(0, 0);
         notice.placeOver(Optional.empty());
         getStyleClass().add("window-content");
-        getChildren().setAll(page, dialogs, wizards, notice, ghost);
+        productionFrame.setId("production-frame");
+        productionFrame.setMouseTransparent(true);
+        productionFrame.setVisible(false);
+        getChildren().setAll(page, productionFrame, dialogs, wizards, notice, ghost);
         subscriptions.add(window.page().subscribe(this::showPage));
         subscriptions.add(focus::dispose);
         subscriptions.add(aids::dispose);
@@ -230,6 +235,9 @@ final class WindowContent extends StackPane {
     }
 
     void draw() {
+        productionFrame.setVisible(window.page().get() instanceof Page.Watching
+                && window.moment().isProduction()
+                && window.moment().mode() == ConnectionMode.OPERATE);
         topBar.refresh();
         startPicture().ifPresent(StartPicture::draw);
         if (window.page().get() instanceof Page.Watching) {

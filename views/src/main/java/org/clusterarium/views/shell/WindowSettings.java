@@ -13,6 +13,7 @@ import org.clusterarium.views.theme.Theme;
  * @param width of the scene, in pixels
  * @param height of the scene, in pixels
  * @param isMaximized whether it fills the screen; width and height are then those that it has otherwise
+ * @param columnEm width of the right column, in units of the font size
  */
 public record WindowSettings(
         Theme theme,
@@ -21,7 +22,11 @@ public record WindowSettings(
         int zoomPercent,
         double width,
         double height,
-        boolean isMaximized) {
+        boolean isMaximized,
+        double columnEm) {
+    static final double MIN_COLUMN_EM = 24;
+    static final double MAX_COLUMN_EM = 80;
+
     public static final WindowSettings DEFAULT = new WindowSettings(Theme.DARK, Locale.ENGLISH, false, 100, 1440, 900);
 
     /** An upper bound for the frame that a window manager draws around a window, in pixels. */
@@ -35,7 +40,7 @@ public record WindowSettings(
     /** The settings of a window that does not fill the screen. */
     public WindowSettings(
             Theme theme, Locale language, boolean reduceMotion, int zoomPercent, double width, double height) {
-        this(theme, language, reduceMotion, zoomPercent, width, height, false);
+        this(theme, language, reduceMotion, zoomPercent, width, height, false, MIN_COLUMN_EM);
     }
 
     /**
@@ -52,12 +57,13 @@ public record WindowSettings(
                 zoomPercent,
                 Math.min(width, screenWidth - FRAME_WIDTH),
                 Math.min(height, screenHeight - FRAME_HEIGHT),
-                isMaximized);
+                isMaximized,
+                columnEm);
     }
 
     /** Returns a copy with another theme, and with or without reduced motion. */
     public WindowSettings withAppearance(Theme other, boolean withoutMotion) {
-        return new WindowSettings(other, language, withoutMotion, zoomPercent, width, height, isMaximized);
+        return new WindowSettings(other, language, withoutMotion, zoomPercent, width, height, isMaximized, columnEm);
     }
 
     /** Values out of range, as an edited settings file may have them, are moved to the nearest possible one. */
@@ -66,5 +72,6 @@ public record WindowSettings(
         zoomPercent = Math.clamp(zoomPercent, MIN_ZOOM_PERCENT, MAX_ZOOM_PERCENT);
         width = Math.clamp(width, 800, 16_384);
         height = Math.clamp(height, 500, 16_384);
+        columnEm = Math.clamp(columnEm, MIN_COLUMN_EM, MAX_COLUMN_EM);
     }
 }

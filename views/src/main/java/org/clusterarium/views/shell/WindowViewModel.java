@@ -36,6 +36,7 @@ import org.clusterarium.views.lesson.LessonViewModel;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.ReplyLatencies;
 import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.moment.ShownNames;
 import org.clusterarium.views.operation.OperationsViewModel;
 import org.clusterarium.views.operation.StagedPlanViewModel;
 import org.clusterarium.views.shell.DeploymentPage.Place;
@@ -49,6 +50,7 @@ import org.clusterarium.views.timeline.TimelineViewModel;
 public final class WindowViewModel {
 
     private final MomentViewModel moment = new MomentViewModel();
+    private final ShownNames names = new ShownNames(moment);
     private final SelectionViewModel selection = new SelectionViewModel();
     private final TimelineViewModel timeline = new TimelineViewModel(moment, selection);
     private final ReplyLatencies answers = new ReplyLatencies(moment);
@@ -397,5 +399,9 @@ public final class WindowViewModel {
 
     Executor windowThread() {
         return windowThread;
+    }
+
+    ShownNames names() {
+        return names;
     }
 }

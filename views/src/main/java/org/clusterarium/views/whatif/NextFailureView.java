@@ -9,7 +9,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.whatif.Outlook.HostChoice;
 import org.clusterarium.views.words.Messages;
 
-/** What would happen if another host failed now: a line for each host, the worst first. */
+/** What would happen if a host failed now: a line for each host, the worst first. */
 public final class NextFailureView extends GridPane {
     private static final int MAX_HOSTS = 6;
 
@@ -56,7 +56,7 @@ public final class NextFailureView extends GridPane {
         Label title = Parts.label(texts.get("next"), "panel-title");
         add(title, 0, 0, 2, 1);
         worst.forEach(host -> {
-            Label name = Parts.fixedLabel(host.name(), "strong");
+            Label name = Parts.paragraph(host.name(), "strong");
             DamageLabel damage = new DamageLabel(texts);
             damage.show(
                     host.alone(),

@@ -176,16 +176,13 @@ public final class FindingWords {
         return texts.get(kind(finding) + ".why" + variant, facts.arguments(finding));
     }
 
-    /** The remedy, or why the user must decide, for a finding that is not known to be improving. */
+    /** The remedy, or why the user must decide, whatever the deployment is. {@link Advice} fits it to one. */
     public String help(Finding finding) {
-        return help(finding, false);
+        return help(finding, List.of());
     }
 
-    /** @param improves whether the finding is improving without intervention, as {@link org.clusterarium.model.check.Progress} has found */
-    public String help(Finding finding, boolean improves) {
-        if (improves) {
-            return texts.get("help.WAIT");
-        }
+    /** @param variants endings of keys; the first one that has a text replaces the general text */
+    String help(Finding finding, List<String> variants) {
         if (finding instanceof ConfigurationFinding.ConfigurationDiffers f
                 && ConfigurationCheck.needsRestart(f.parameter())) {
             return texts.get("ConfigurationDiffers.help.restart");
@@ -193,15 +190,26 @@ public final class FindingWords {
         if (finding instanceof PlacementFinding.ReplicaOfNoMaster) {
             return texts.get("ReplicaOfNoMaster.help");
         }
-        return switch (finding.remedy()) {
-            case DECIDE, REPAIR, WAIT -> texts.get(kind(finding) + ".help", facts.arguments(finding));
-            default -> texts.get("help." + finding.remedy().name());
+        String key = switch (finding.remedy()) {
+            case DECIDE, REPAIR, WAIT -> kind(finding) + ".help";
+            default -> "help." + finding.remedy().name();
         };
+        return texts.get(
+                variants.stream()
+                        .map(key::concat)
+                        .filter(texts::has)
+                        .findFirst()
+                        .orElse(key),
+                facts.arguments(finding));
     }
 
-    /** The advice for a finding that only the provider of a managed service can repair. */
-    public String providersHelp() {
-        return texts.get("help.provider");
+    /** The advice for a finding that improves by itself, as {@link org.clusterarium.model.check.Progress} has found. */
+    public String waitingHelp() {
+        return texts.get("help.WAIT");
+    }
+
+    Messages texts() {
+        return texts;
     }
 
     /** How bad it is, in a word. */

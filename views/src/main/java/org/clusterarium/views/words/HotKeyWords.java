@@ -2,9 +2,11 @@ package org.clusterarium.views.words;
 
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import org.clusterarium.model.investigate.HotKey;
 import org.clusterarium.model.investigate.HotKeySearch;
 import org.clusterarium.model.investigate.HotKeys;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.InvestigationWords.Summary;
 
 /** Formats the result of a hot key search, and the load that the search puts on the servers. */
@@ -14,8 +16,16 @@ public final class HotKeyWords {
 
     private final Messages texts;
     private final Quantities quantities;
+    private final UnaryOperator<String> names;
 
+    /** Names servers by their addresses. */
     public HotKeyWords(Locale language) {
+        this(language, UnaryOperator.identity());
+    }
+
+    /** @param names turns {@code host:port} into the name of that server */
+    public HotKeyWords(Locale language, UnaryOperator<String> names) {
+        this.names = names;
         this.texts = Messages.of(HotKeyWords.class, "Investigation", language);
         this.quantities = new Quantities(language);
     }
@@ -41,11 +51,7 @@ public final class HotKeyWords {
     private String answer(HotKeys.Method method, HotKey key) {
         boolean isUnremarkable = method.tellsShares() && key.percent() < NOTEWORTHY_PERCENT;
         String answer = texts.get(
-                "hot." + method,
-                key.name(),
-                key.node().hostAndPort(),
-                quantities.count(key.load()),
-                Math.round(key.percent()));
+                "hot." + method, key.name(), name(key.node()), quantities.count(key.load()), Math.round(key.percent()));
         return isUnremarkable ? texts.get("hot.calm", answer) : answer;
     }
 
@@ -67,5 +73,9 @@ public final class HotKeyWords {
                                 "hot.clients",
                                 quantities.count(hottest.clients().addresses())));
         };
+    }
+
+    private String name(NodeAddress node) {
+        return names.apply(node.hostAndPort());
     }
 }

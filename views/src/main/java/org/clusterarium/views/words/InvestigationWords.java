@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.investigate.ClientList;
 import org.clusterarium.model.investigate.CommandStatistics;
@@ -39,6 +41,7 @@ public final class InvestigationWords {
 
     private final Messages texts;
     private final Quantities quantities;
+    private final UnaryOperator<String> names;
 
     /**
      * The summary of a page.
@@ -48,7 +51,14 @@ public final class InvestigationWords {
      */
     public record Summary(String answer, String detail) {}
 
+    /** Names servers by their addresses. */
     public InvestigationWords(Locale language) {
+        this(language, UnaryOperator.identity());
+    }
+
+    /** @param names turns {@code host:port} into the name of that server */
+    public InvestigationWords(Locale language, UnaryOperator<String> names) {
+        this.names = names;
         this.texts = Messages.of(InvestigationWords.class, "Investigation", language);
         this.quantities = new Quantities(language);
     }
@@ -67,12 +77,19 @@ public final class InvestigationWords {
     /** Formats a cell of a row for display. An option that counts bytes also gets its size in KiB or MiB. */
     public String cell(Table table, List<Object> row, int at) {
         Table.Column column = table.columns().get(at);
-        String text = cell(column, row.get(at));
+        String text = cell(column, named(column, row.get(at)));
         return column.name().equals("value")
                 ? size(row.getFirst().toString(), text)
                         .map(size -> size + " (" + text + ")")
                         .orElse(text)
                 : text;
+    }
+
+    /** A cell with the names of its nodes in place of their addresses. The table keeps the addresses, for copies and files. */
+    public Object named(Table.Column column, Object cell) {
+        return column.name().equals("node") || column.name().equals("nodes")
+                ? Stream.of(cell.toString().split(" ")).map(names).collect(Collectors.joining(" "))
+                : cell;
     }
 
     /** The value in KiB, MiB or more; empty if it is small, or if the option does not count bytes. */
@@ -132,13 +149,13 @@ public final class InvestigationWords {
                         quantities.micros(log.micros()),
                         found.worst().command(),
                         quantities.micros(found.worst().micros()),
-                        found.worst().node().hostAndPort()));
+                        name(found.worst().node())));
     }
 
     private String thresholds(Map<NodeAddress, Long> thresholds) {
         String off = thresholds.entrySet().stream()
                 .filter(node -> node.getValue() < 0)
-                .map(node -> node.getKey().hostAndPort())
+                .map(node -> name(node.getKey()))
                 .collect(Collectors.joining(", "));
         if (!off.isEmpty()) {
             return texts.get("slow.off", off);
@@ -166,9 +183,7 @@ public final class InvestigationWords {
                                 "clients.flood.detail",
                                 quantities.count(flood.perSecond()),
                                 flood.connections(),
-                                nodes(flood.nodes().stream()
-                                        .map(NodeAddress::hostAndPort)
-                                        .toList()),
+                                nodes(flood.nodes().stream().map(this::name).toList()),
                                 flood.command(),
                                 detail)))
                 .orElseGet(() -> new Summary(texts.get("clients.calm"), detail));
@@ -199,9 +214,7 @@ public final class InvestigationWords {
                         value.getKey().isEmpty()
                                 ? "\"\""
                                 : size(option.name(), value.getKey()).orElse(value.getKey()),
-                        nodes(value.getValue().stream()
-                                .map(NodeAddress::hostAndPort)
-                                .toList())))
+                        nodes(value.getValue().stream().map(this::name).toList())))
                 .collect(Collectors.joining(", "));
     }
 
@@ -222,23 +235,23 @@ public final class InvestigationWords {
                 .crowded()
                 .forEach((node, clients) -> missing.add(texts.get(
                         "missing.crowded",
-                        node.hostAndPort(),
+                        name(node),
                         quantities.count(clients),
                         Math.ceilDiv(clients, CLIENTS_PER_MILLI))));
         Map<String, Set<String>> lacking = new TreeMap<>();
         Set<String> silent = new TreeSet<>();
         participation.refusals().forEach((node, refusal) -> {
             if (refusal.equals(Participation.Refusal.SILENT)) {
-                silent.add(node.hostAndPort());
+                silent.add(name(node));
             } else if (refusal.rights().isEmpty() && !refusal.unknownCommand().isEmpty()) {
                 String key = refusal.unknownCommand().equals("MONITOR") ? "missing.monitor" : "missing.command";
-                missing.add(texts.get(key, node.hostAndPort(), refusal.unknownCommand()));
+                missing.add(texts.get(key, name(node), refusal.unknownCommand()));
             } else if (refusal.rights().isEmpty()) {
-                missing.add(texts.get("missing.reason", node.hostAndPort(), refusal.reason()));
+                missing.add(texts.get("missing.reason", name(node), refusal.reason()));
             } else {
                 lacking.computeIfAbsent(
                                 AclRights.grant(refusal.user(), refusal.rights(), true), first -> new TreeSet<>())
-                        .add(node.hostAndPort());
+                        .add(name(node));
             }
         });
         if (!silent.isEmpty()) {
@@ -274,12 +287,12 @@ public final class InvestigationWords {
                 texts.get(
                         LatencyComparison.isBeyondPercentiles(slowest) ? "latency.onAverage" : "latency.slowest",
                         slowest.command(),
-                        slowest.node().hostAndPort(),
+                        name(slowest.node()),
                         quantities.micros(Math.round(LatencyComparison.slowness(slowest)))),
                 texts.get(
                         "latency.busiest",
                         busiest.command(),
-                        busiest.node().hostAndPort(),
+                        name(busiest.node()),
                         quantities.micros(busiest.micros()),
                         quantities.count(busiest.calls())));
     }
@@ -287,9 +300,13 @@ public final class InvestigationWords {
     public String event(LatencyComparison.Event event) {
         return texts.get(
                 "latency.event",
-                event.node().hostAndPort(),
+                name(event.node()),
                 event.name(),
                 quantities.micros(event.worstMillis() * MICROS_PER_MILLI),
                 TIME.format(Instant.ofEpochSecond(event.atSeconds())));
+    }
+
+    private String name(NodeAddress node) {
+        return names.apply(node.hostAndPort());
     }
 }

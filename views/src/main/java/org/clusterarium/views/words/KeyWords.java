@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.clusterarium.model.key.KeyChange;
 import org.clusterarium.model.key.KeyContent;
 import org.clusterarium.model.key.KeyDetails;
@@ -13,13 +14,22 @@ import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeySearch;
 import org.clusterarium.model.keyspace.KeyType;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.NodeAddress;
 
 /** Formats the details of a single key, the changes made to it, and the results of key searches. */
 public final class KeyWords {
     private final Messages texts;
     private final Quantities quantities;
+    private final UnaryOperator<String> names;
 
+    /** Names servers by their addresses. */
     public KeyWords(Locale language) {
+        this(language, UnaryOperator.identity());
+    }
+
+    /** @param names turns {@code host:port} into the name of that server */
+    public KeyWords(Locale language, UnaryOperator<String> names) {
+        this.names = names;
         this.texts = Messages.of(KeyWords.class, "Key", language);
         this.quantities = new Quantities(language);
     }
@@ -34,7 +44,7 @@ public final class KeyWords {
             }
             rows.put(texts.get("expires"), expiry(facts));
         });
-        String node = details.node().hostAndPort();
+        String node = name(details.node());
         if (details.slot().isPresent()) {
             rows.put(
                     texts.get("slot"),
@@ -68,7 +78,7 @@ public final class KeyWords {
     }
 
     public String missing(KeyDetails details) {
-        return texts.get("missing", details.key().name(), details.node().hostAndPort());
+        return texts.get("missing", details.key().name(), name(details.node()));
     }
 
     /** The heading of a key's first elements, with their format if it is the same for all. */
@@ -176,5 +186,9 @@ public final class KeyWords {
                 !isComplete && all == 0 && scanned == 0
                         ? ""
                         : texts.get("found.seen", quantities.count(scanned), quantities.count(Math.max(all, scanned))));
+    }
+
+    private String name(NodeAddress node) {
+        return names.apply(node.hostAndPort());
     }
 }

@@ -217,6 +217,16 @@ public final class NodeNames implements NodeNaming {
                         + hostName.substring(hostName.length() - MAX_HOST_NAME_LENGTH / 2 + 1);
     }
 
+    /** The snapshot whose nodes are named. */
+    public DeploymentSnapshot snapshot() {
+        return snapshot;
+    }
+
+    /** Whether the nodes are those of a lab, live or recorded. */
+    public boolean isOfLab() {
+        return snapshot.hosts().stream().anyMatch(host -> host.names().isPresent());
+    }
+
     /** The nodes that are named. */
     public ClusterTopology topology() {
         return snapshot.topology();

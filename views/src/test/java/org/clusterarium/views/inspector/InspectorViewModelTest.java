@@ -50,6 +50,9 @@ class InspectorViewModelTest {
 
         moment.seek(SampleDeployment.KILL - 1);
         assertThat(value("Role")).isEqualTo("replica");
+        assertThat(inspector.node().get().orElseThrow().fields())
+                .extracting(InspectorViewModel.Field::label)
+                .startsWith("Memory", "Commands", "Clients", "Lag");
         assertThat(value("Master")).isEqualTo("host02:6381");
         moment.seek(SampleDeployment.PROMOTION);
         assertThat(value("Role")).isEqualTo("master");

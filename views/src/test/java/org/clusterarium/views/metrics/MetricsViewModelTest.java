@@ -6,6 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -41,6 +44,50 @@ class MetricsViewModelTest {
         assertThat(data.memoryBytes()).hasSameSizeAs(data.opsPerSecond()).allMatch(point -> point.value() > 0);
         assertThat(data.messagesPerSecond())
                 .containsKeys(BusMessageType.PING, BusMessageType.PONG, BusMessageType.FAIL);
+    }
+
+    @Test
+    void oneNodeShowsItsOwnFigures() {
+        SampleDeployment sample = new SampleDeployment(SampleDeployment.END);
+        moment.deployment().set(Optional.of(sample));
+        metrics.node().set(Optional.of(SampleDeployment.HOST01_6381));
+
+        assertThat(metrics.data().get().memoryBytes().getLast().value()).isEqualTo((double) moment.snapshot()
+                .get()
+                .nodes()
+                .get(SampleDeployment.HOST01_6381)
+                .usedMemoryBytes());
+        assertThat(metrics.data().get().messagesPerSecond()).isEmpty();
+    }
+
+    @Test
+    void evictionsAreARateThatSurvivesARepeatedAnswerButNotARestart() {
+        EvictionRates rates = new EvictionRates();
+
+        assertThat(Stream.of(evicted(1, 100), evicted(3, 160), evicted(3, 160), evicted(4, 5), evicted(5, 6))
+                        .map(rates::next)
+                        .toList())
+                .containsExactly(Double.NaN, 30.0, 30.0, Double.NaN, 1.0);
+    }
+
+    private static NodeStatus evicted(long second, long keys) {
+        return new NodeStatus(
+                SampleDeployment.HOST01_6381,
+                ProcessState.RUNNING,
+                true,
+                second * 1_000_000,
+                0,
+                0,
+                0,
+                0,
+                OptionalLong.empty(),
+                false,
+                "",
+                false,
+                Set.of(),
+                "",
+                Optional.empty(),
+                Optional.of(new NodeStatus.Usage(1, keys)));
     }
 
     @Test

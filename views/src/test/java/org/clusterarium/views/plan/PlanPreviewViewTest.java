@@ -23,17 +23,18 @@ class PlanPreviewViewTest {
     void theChangeOfANodeIsWrappedIfThereIsLittleRoom() {
         PlanStory.NodeLine line = new PlanStory.NodeLine(
                 SampleDeployment.HOST01_6381,
-                "127.0.0.31:7000",
+                "redis-cluster-production-eu-central-1a-node-0031:7000",
                 false,
                 0,
                 5_461,
                 0,
-                "master → replica of 127.0.0.32:7001",
+                "master → replica of redis-cluster-production-eu-central-1b-node-0032:7001",
                 Optional.empty(),
                 true);
-        PlanStory story = new PlanStory(List.of(), List.of(line), 0, List.of(), List.of(), "", true, Map.of());
+        PlanStory story =
+                new PlanStory(List.of(), List.of(line), 0, List.of(), List.of(), List.of(), "", true, Map.of());
         Region nodes = FxStage.onFx(() -> new PlanPreviewView(Locale.ENGLISH).nodes(story));
-        Stage stage = FxStage.show(new StackPane(nodes), Theme.DARK, WIDTH, 120);
+        Stage stage = FxStage.show(new StackPane(nodes), Theme.DARK, WIDTH, 200);
         FxStage.settle(stage, () -> {});
 
         Label change = FxStage.onFx(() -> nodes.lookupAll(".label").stream()

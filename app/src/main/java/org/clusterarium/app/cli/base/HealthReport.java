@@ -28,6 +28,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.words.Advice;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.TroubleWords;
 import picocli.CommandLine.ITypeConverter;
@@ -51,6 +52,7 @@ public final class HealthReport {
     private final FindingWords words;
     private final ClusterTopology servers;
     private List<Finding> earlier = List.of();
+    private Map<NodeId, String> versions = Map.of();
 
     /** @param troubles errors of servers that did not answer */
     private HealthReport(Health health, List<Trouble> troubles, FindingWords words, ClusterTopology servers) {
@@ -92,6 +94,12 @@ public final class HealthReport {
     /** Adds the findings of an earlier survey. The report advises waiting only for findings that have improved since then. */
     public HealthReport withEarlierFindings(List<Finding> found) {
         earlier = List.copyOf(found);
+        return this;
+    }
+
+    /** Adds the versions of the servers, so that the advice fits their product. */
+    public HealthReport withVersions(Map<NodeId, String> known) {
+        versions = Map.copyOf(known);
         return this;
     }
 
@@ -147,14 +155,15 @@ public final class HealthReport {
             // no advice if cluster fix repairs it, or if waiting will not help until that repair is done
             boolean isCoveredByFix =
                     finding.remedy() == Finding.Remedy.FIX || canBeFixed() && finding.remedy() == Finding.Remedy.WAIT;
-            String help = health.isLeftToProvider(finding)
-                    ? words.providersHelp()
-                    : words.help(finding, Progress.isImproving(finding, earlier))
-                            + FixHints.ofBlockedReplicas(alike, servers)
-                                    .or(() -> FixHints.of(finding, servers))
-                                    .filter(any -> !health.isLeftToProvider(finding))
-                                    .map(hint -> " (" + hint + ".)")
-                                    .orElse("");
+            boolean improves = Progress.isImproving(finding, earlier) && !health.isLeftToProvider(finding);
+            String help = (improves
+                            ? words.waitingHelp()
+                            : Advice.of(words, health, servers, versions).on(alike))
+                    + FixHints.ofBlockedReplicas(alike, servers)
+                            .or(() -> FixHints.of(finding, servers))
+                            .filter(any -> !health.isLeftToProvider(finding))
+                            .map(hint -> " (" + hint + ".)")
+                            .orElse("");
             if (!isCoveredByFix && printedAdvice.add(help)) {
                 console.println("  " + help);
             }

@@ -109,6 +109,7 @@ public final class CheckCommand extends ServerCommand {
                 && findings.stream().allMatch(finding -> finding.state() == HealthState.HEALTHY);
         HealthReport report = HealthReport.of(
                         findings, troubles, topology, session.gateway().routes(), suppression, words)
+                .withVersions(evidence.versions())
                 .withEarlierFindings(check.firstFindings());
         console.printResult(
                 () -> nodes.document(report.document(finding -> slots(finding, topology))),

@@ -24,6 +24,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.clusterarium.views.operation.Confirmation;
 import org.clusterarium.views.words.FindingWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,12 +66,13 @@ public final class SentinelCheckCommand extends ServerCommand {
                 StoredFactsReader.openJournals(environment.journals(console::warn), servers), List.of(), List.of()));
         FindingWords words = FindingWords.forTerminal(servers, check.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
-                HealthRules.findings(evidence),
-                session.troubles(),
-                servers,
-                session.gateway().routes(),
-                environment.settings(request).suppression().with(accepted.kinds),
-                words);
+                        HealthRules.findings(evidence),
+                        session.troubles(),
+                        servers,
+                        session.gateway().routes(),
+                        environment.settings(request).suppression().with(accepted.kinds),
+                        words)
+                .withVersions(evidence.versions());
         console.printResult(
                 () -> status.document(report.document(finding -> new HealthReport.SlotSetDetails(Optional.empty()))),
                 () -> report.print(console, status::print, "The Sentinels would replace every master that dies."));

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SettingsFileTest {
     private static final Settings CHOSEN = new Settings(
             WindowSettingsJson.write(
-                    new WindowSettings(Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, true, 150, 1000, 700, true)),
+                    new WindowSettings(Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, true, 150, 1000, 700, true, 31.5)),
             Optional.of("lab"),
             List.of(new ConnectionSettings(
                             "shop",

@@ -4,24 +4,26 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.AclRights;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -35,13 +37,19 @@ public final class ConnectionStateViewModel {
      * The texts of the connection page.
      *
      * @param title the state in one sentence
-     * @param facts one line each
+     * @param facts values by their names
+     * @param routes the address that works from here, for each announced one that does not
      * @param stale the nodes that give no usable reply, each with its reason and remedy
      * @param missing the permissions that the user lacks, grouped by purpose
      * @param grant the command that would grant them; empty if nothing is missing
      */
     public record State(
-            String title, List<String> facts, List<String> stale, List<String> missing, Optional<String> grant) {}
+            String title,
+            SequencedMap<String, String> facts,
+            Map<String, String> routes,
+            List<String> stale,
+            List<String> missing,
+            Optional<String> grant) {}
 
     private final MomentViewModel moment;
     private final Messages texts;
@@ -79,33 +87,44 @@ public final class ConnectionStateViewModel {
                 .get()
                 .flatMap(Deployment::remote)
                 .map(this::of)
-                .orElseGet(() -> new State(texts.get("state.none"), List.of(), List.of(), List.of(), Optional.empty()));
+                .orElseGet(() -> new State(
+                        texts.get("state.none"),
+                        new LinkedHashMap<>(),
+                        Map.of(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty()));
+    }
+
+    private SequencedMap<String, String> facts(ConnectionSettings settings, String user) {
+        SequencedMap<String, String> facts = new LinkedHashMap<>();
+        DeploymentSnapshot now = moment.snapshot().get();
+        facts.put(
+                texts.get("state.shape"),
+                texts.get("shape." + now.topology().shape().name()));
+        facts.put(
+                texts.get("state.nodes"),
+                texts.get(
+                        "state.nodes.value",
+                        now.nodes().values().stream()
+                                .filter(NodeStatus::reachable)
+                                .count(),
+                        now.nodes().size()));
+        facts.put(
+                texts.get("field.seeds"),
+                settings.seeds().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
+        facts.put(texts.get("field.user"), user);
+        facts.put(texts.get("state.encryption"), texts.get(settings.tls().enabled() ? "state.tls" : "state.noTls"));
+        if (settings.ssh().enabled()) {
+            facts.put(texts.get("state.ssh"), settings.ssh().host());
+        }
+        return facts;
     }
 
     private State of(RemoteConnection connection) {
-        List<String> facts = new ArrayList<>();
-        facts.add(texts.get(
-                "state.seeds",
-                connection.settings().seeds().stream()
-                        .map(NodeAddress::hostAndPort)
-                        .collect(Collectors.joining(", "))));
-        Shape shape = moment.snapshot().get().topology().shape();
-        facts.add(texts.get("state.shape", texts.get("shape." + shape.name())));
-        Collection<NodeStatus> nodes = moment.snapshot().get().nodes().values();
-        facts.add(texts.get(
-                "state.nodes", nodes.stream().filter(NodeStatus::reachable).count(), nodes.size()));
         String user = connection.settings().user().isEmpty()
                 ? "default"
                 : connection.settings().user();
-        facts.add(texts.get("state.user", user));
-        if (connection.settings().ssh().enabled()) {
-            facts.add(texts.get("state.ssh", connection.settings().ssh().host()));
-        }
-        facts.add(texts.get(connection.settings().tls().enabled() ? "state.tls" : "state.noTls"));
-        connection
-                .routes()
-                .asText()
-                .forEach((announced, reachable) -> facts.add(texts.get("state.route", announced, reachable)));
         List<Permission> missing = connection.missing().stream()
                 .filter(permission -> permission.purpose() != Permission.Purpose.NOT_OFFERED)
                 .toList();
@@ -129,7 +148,8 @@ public final class ConnectionStateViewModel {
                         !troubled.isEmpty() ? "state.troubled" : rights.isEmpty() ? "state.fine" : "state.lacking",
                         connection.settings().name(),
                         troubled.size()),
-                facts,
+                facts(connection.settings(), user),
+                connection.routes().asText(),
                 staleLines(troubled),
                 lacks,
                 rights.isEmpty() ? Optional.empty() : Optional.of(AclRights.grant(user, rights, true)));

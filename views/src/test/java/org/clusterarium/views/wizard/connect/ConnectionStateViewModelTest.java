@@ -22,7 +22,8 @@ class ConnectionStateViewModelTest {
         moment.deployment().set(Optional.of(new SampleRemote(ConnectionLabel.PROD)));
         ConnectionStateViewModel.State state = model.state().get();
         assertThat(state.title()).isEqualTo("1 node of shop gives no usable answer.");
-        assertThat(state.facts()).contains("Kind: cluster", "TLS: off", "172.17.0.2:6379 is reached at localhost:6380");
+        assertThat(state.facts()).containsEntry("Kind", "cluster").containsEntry("Encryption", "none");
+        assertThat(state.routes()).containsEntry("172.17.0.2:6379", "localhost:6380");
         assertThat(state.stale())
                 .singleElement()
                 .asString()
