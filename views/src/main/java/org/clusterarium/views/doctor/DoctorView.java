@@ -41,6 +41,8 @@ public final class DoctorView extends VBox {
     private final Label operating;
     private final Subscription updates;
 
+    private List<Node> parts = List.of();
+    private Optional<Node> inset = Optional.empty();
     private Optional<DoctorReport> shown = Optional.empty();
 
     /** Whether new cards wait for the end of a click. A button that is replaced while it is pressed would lose the click. */
@@ -120,14 +122,27 @@ public final class DoctorView extends VBox {
                 && state.failure().isEmpty();
         isHeldBack = content.isPressed();
         if (nothing) {
-            content.getChildren().setAll(Parts.paragraph(texts.get("empty")));
+            arrange(List.of(Parts.paragraph(texts.get("empty"))));
             shown = Optional.empty();
         } else if (!state.report().map(DoctorView::withoutTitle).equals(shown)
                 && !isHeldBack
                 && !isUserTypingRiskReason()) {
             shown = state.report().map(DoctorView::withoutTitle);
-            content.getChildren().setAll(state.report().map(this::parts).orElse(List.of()));
+            arrange(state.report().map(this::parts).orElse(List.of()));
         }
+    }
+
+    /** Shows something else right below the worst finding, so that many findings do not push it out of sight. */
+    public void setInset(Optional<Node> other) {
+        inset = other;
+        arrange(parts);
+    }
+
+    private void arrange(List<Node> own) {
+        parts = own;
+        List<Node> all = new ArrayList<>(own);
+        inset.ifPresent(other -> all.add(Math.min(1, all.size()), other));
+        content.getChildren().setAll(all);
     }
 
     private boolean isUserTypingRiskReason() {

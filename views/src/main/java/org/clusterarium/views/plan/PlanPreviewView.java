@@ -33,7 +33,7 @@ public final class PlanPreviewView extends VBox {
     private static final int MAX_STEPS = 60;
 
     /** A longer name leaves no room beside it for a node's change, which then goes below the name. */
-    private static final int SHORT_NAME = 10;
+    private static final int SHORT_NAME = 12;
 
     private final BooleanProperty showsDetails = new SimpleBooleanProperty();
     private final Messages texts;
@@ -96,8 +96,8 @@ public final class PlanPreviewView extends VBox {
 
     /** Builds only the risks, for a view that lays out the other parts itself. */
     public Node warnings(PlanStory story) {
-        Label examined = reason(story.examined());
-        Parts.show(examined, !story.examined().isEmpty());
+        Label examined = reason(story.unexamined());
+        Parts.show(examined, !story.unexamined().isEmpty());
         return Parts.column("plan-list", risks(story), examined);
     }
 

@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param steps in order
  * @param warnings those about this plan, the worst first
  * @param notes what holds for every such plan
- * @param examined which checks lacked their facts, as a sentence; empty if none did
+ * @param unexamined which checks lacked their facts, as a sentence; empty if none did
  * @param keysSeen whether the warnings are complete, so that a key scan would add none
  * @param hosts each node's host if the plan places the nodes, which are then ordered by host; otherwise empty
  */
@@ -26,7 +26,7 @@ public record PlanStory(
         List<Step> steps,
         List<Warning> warnings,
         List<String> notes,
-        String examined,
+        String unexamined,
         boolean keysSeen,
         Map<NodeId, String> hosts) {
     /** A row of the table that a plan begins with. */

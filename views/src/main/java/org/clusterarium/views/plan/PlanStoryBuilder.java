@@ -82,12 +82,12 @@ public final class PlanStoryBuilder {
                         .thenComparing(NodeLine::name))
                 .toList();
         int changed = (int) all.stream().filter(NodeLine::changed).count();
-        boolean isAllExamined = preview.checks(false).isEmpty();
+
         List<String> notes = Stream.concat(
                         preview.risks().stream()
                                 .filter(PlanStoryBuilder::isRoutine)
                                 .map(words::risk),
-                        Stream.of(words.examined(preview)).filter(any -> isAllExamined))
+                        Stream.of(words.examined(preview)))
                 .toList();
         return new PlanStory(
                 facts(plan, preview, preview.time()),
@@ -102,7 +102,7 @@ public final class PlanStoryBuilder {
                         .toList(),
                 warnings(preview.risks(), words),
                 notes,
-                isAllExamined ? "" : words.examined(preview),
+                words.unexamined(preview),
                 preview.keysSeen(),
                 hosts);
     }

@@ -2,6 +2,8 @@ package org.clusterarium.views.shell;
 
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
+import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
@@ -9,6 +11,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.chaos.ChaosView;
 import org.clusterarium.views.chaos.ChaosViewModel;
 import org.clusterarium.views.chaos.ReportView;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.doctor.DoctorView;
 import org.clusterarium.views.doctor.DoctorViewModel;
@@ -43,20 +46,29 @@ final class StateColumn extends VBox {
         story.setWhole(true);
         getStyleClass().add("state-column");
         setMinWidth(0);
+        Runnable arrange = () -> arrange(story);
         updates = Subscription.combine(
-                // users open a recording to read its story
-                window.moment()
-                        .deployment()
-                        .subscribe(shown -> getChildren()
-                                .setAll(
-                                        window.moment().isRecording()
-                                                ? List.of(story, findings, next)
-                                                : List.of(findings, story, next))),
+                Changes.follow(arrange, window.moment().deployment()),
+                events.report().map(report -> report.story().isEmpty()).subscribe(isEmpty -> arrange.run()),
                 // the worst finding comes first, and a new state must bring it into view
                 health.verdict()
                         .map(verdict -> verdict.map(one -> one.health().state()))
                         .subscribe(state -> page.setVvalue(0)),
                 events.report().subscribe(story::show));
+    }
+
+    /** Users open a recording to read its story. In an incident, the story follows the worst finding. Labs tell it on the chaos page. */
+    private void arrange(ReportView story) {
+        boolean isRecording = window.moment().isRecording();
+        boolean isIncident = !isRecording
+                && !events.report().get().story().isEmpty()
+                && window.moment().deployment().get().flatMap(Deployment::lab).isEmpty();
+        findings.setInset(Optional.<Node>of(story).filter(any -> isIncident));
+        getChildren()
+                .setAll(
+                        isIncident
+                                ? List.of(findings, next)
+                                : isRecording ? List.of(story, findings, next) : List.of(findings, story, next));
     }
 
     ScrollPane page() {

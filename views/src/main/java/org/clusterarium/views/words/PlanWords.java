@@ -62,6 +62,12 @@ public final class PlanWords {
         return texts.get(open.isEmpty() ? "examined" : "examined.partly", checks(preview.checks(true)), checks(open));
     }
 
+    /** The checks that lacked their facts, as a sentence; empty if none did. */
+    public String unexamined(PlanPreview preview) {
+        List<RiskCheck> open = preview.checks(false);
+        return open.isEmpty() ? "" : texts.get("examined.not", checks(open));
+    }
+
     private String checks(List<RiskCheck> checks) {
         return checks.stream()
                 .map(check -> texts.get("check." + check))

@@ -3,6 +3,9 @@ package org.clusterarium.views.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +29,7 @@ import org.clusterarium.model.watch.RecordedDeployment;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.sentinel.SampleSentinels;
+import org.clusterarium.views.words.Quantities;
 import org.junit.jupiter.api.Test;
 
 class ChaosViewModelTest {
@@ -99,14 +103,18 @@ class ChaosViewModelTest {
     @Test
     void withoutInjectedFaultsTheStoryIsThatOfTheSentinels() {
         moment.deployment().set(Optional.of(SampleSentinels.recorded()));
+        DateTimeFormatter clock = Quantities.timeOfDay(ZoneId.systemDefault());
+        Instant start = Instant.ofEpochMilli(chaos.report().get().startMicros() / 1_000);
 
         assertThat(chaos.report().get().story())
                 .extracting(StorySentence::time, StorySentence::text)
                 .containsExactly(
                         tuple(
-                                "0.00 s",
+                                clock.format(start),
                                 "10.0.0.1:26379, 10.0.0.2:26379: agreed that master 10.0.0.1 is down (ODOWN, quorum 2/2)"),
-                        tuple("1.00 s", "10.0.0.1:26379 voted for 10.0.0.2:26379 in epoch 7"));
+                        tuple(
+                                clock.format(start.plusSeconds(1)),
+                                "10.0.0.1:26379 voted for 10.0.0.2:26379 in epoch 7"));
     }
 
     @Test

@@ -52,8 +52,9 @@ class MetricsViewModelTest {
         moment.deployment().set(Optional.of(sample));
         metrics.node().set(Optional.of(SampleDeployment.HOST01_6381));
 
-        assertThat(metrics.data().get().memoryBytes().getLast().value()).isEqualTo((double) moment.snapshot()
-                .get()
+        ChartData.Point last = metrics.data().get().memoryBytes().getLast();
+        assertThat(last.value()).isEqualTo((double) sample.timeline()
+                .snapshotAt(last.timeMicros())
                 .nodes()
                 .get(SampleDeployment.HOST01_6381)
                 .usedMemoryBytes());

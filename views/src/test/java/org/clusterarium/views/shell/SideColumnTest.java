@@ -51,6 +51,8 @@ class SideColumnTest extends LiveTabFixture {
         act(() -> window.moment().seek(SampleDeployment.COVERED));
         FxStage.picture(stage, "column-story");
         assertThat(scrollBars()).isEqualTo(1);
+        assertThat(place("#story .story-line").getMaxY())
+                .isLessThan(place("#side-column").getMaxY());
         assertThat(FxStage.onFx(() -> ((Labeled) view.lookup("#story .story-time")).getText()))
                 .matches("\\d\\d:\\d\\d:\\d\\d");
     }
