@@ -65,6 +65,13 @@ public final class Parts {
         return wrapped(label(text, styles));
     }
 
+    /** A name or figure that wraps if it is long. It has no ellipsis, because JavaFX counts a wrapping text that is narrower than its ellipsis as shortened. */
+    public static Label value(String text, String... styles) {
+        Label label = paragraph(text, styles);
+        label.setEllipsisString("");
+        return label;
+    }
+
     /** Lets the text of any control take as many lines as it needs. */
     public static <L extends Labeled> L wrapped(L control) {
         control.setWrapText(true);

@@ -71,7 +71,7 @@ public final class InspectorView extends ScrollPane {
 
     /** A section that keeps its controls as long as the labels stay, so that a selection in a value survives an update. */
     private final class SectionBox extends VBox {
-        private final Label title = Parts.paragraph("", "inspector-title");
+        private final Label title = Parts.value("", "inspector-title");
         private final GridPane grid = new GridPane();
         private final List<CopyableText> values = new ArrayList<>();
         private List<String> labels = List.of();

@@ -90,7 +90,7 @@ public record StripContext(
                 .orElse(true);
         NodeGlyph glyph = new NodeGlyph();
         glyph.show(master, false, moment.shards().of(node));
-        HBox tag = Parts.row("node-tag", glyph, Parts.paragraph(words(plan).name(node)));
+        HBox tag = Parts.row("node-tag", glyph, Parts.value(words(plan).name(node)));
         return tag;
     }
 

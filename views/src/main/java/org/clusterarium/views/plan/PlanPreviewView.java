@@ -72,7 +72,7 @@ public final class PlanPreviewView extends VBox {
     public static Region facts(List<PlanStory.Fact> facts) {
         VBox table = new VBox();
         for (PlanStory.Fact fact : facts) {
-            Label value = Parts.paragraph(fact.value(), "plan-fact-value");
+            Label value = Parts.value(fact.value(), "plan-fact-value");
             table.getChildren().add(Parts.row("plan-fact", Parts.fixedLabel(fact.name(), "muted"), Parts.gap(), value));
         }
         return table;
@@ -162,7 +162,7 @@ public final class PlanPreviewView extends VBox {
         grid.add(glyph, 0, firstRow);
         String emphasis = node.changed() ? "strong" : "muted";
         grid.add(
-                isBelowName ? Parts.paragraph(node.name(), emphasis) : Parts.fixedLabel(node.name(), emphasis),
+                isBelowName ? Parts.value(node.name(), emphasis) : Parts.fixedLabel(node.name(), emphasis),
                 1,
                 firstRow,
                 isBelowName ? 3 : 1,

@@ -56,7 +56,7 @@ public final class NextFailureView extends GridPane {
         Label title = Parts.label(texts.get("next"), "panel-title");
         add(title, 0, 0, 2, 1);
         worst.forEach(host -> {
-            Label name = Parts.paragraph(host.name(), "strong");
+            Label name = Parts.value(host.name(), "strong");
             DamageLabel damage = new DamageLabel(texts);
             damage.show(
                     host.alone(),

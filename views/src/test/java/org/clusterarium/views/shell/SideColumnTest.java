@@ -6,9 +6,11 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Pane;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.topology.SlotRange;
@@ -16,6 +18,7 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleRemote;
+import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +70,15 @@ class SideColumnTest extends LiveTabFixture {
                         .toList())
                 .isSorted()
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aFigureOfOneDigitIsNotShortened() {
+        openLab(1280, 720);
+        act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST01_6382));
+        Label digit = Parts.value("3");
+        act(() -> ((Pane) view.lookup(".plan-fact")).getChildren().add(digit));
+        assertThat(FxStage.onFx(digit::isTextTruncated)).isFalse();
     }
 
     @Test
