@@ -60,6 +60,12 @@ class InvestigateWindowTest {
             window.node("result-dots");
             window.node("page-column-close");
 
+            window.press("show.charts");
+            window.awaitText("chart-latency", "Latency");
+            window.awaitText("chart-connections", "Client connections");
+            window.awaitText("chart-evictions", "Evicted keys");
+            window.picture("charts-of-servers");
+
             window.press("show.configuration");
             window.awaitText("page-answer", "One option differs: hz is 25 on " + name);
             choose(window, "25");

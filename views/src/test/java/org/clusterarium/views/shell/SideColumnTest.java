@@ -20,8 +20,10 @@ import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.theme.Theme;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SideColumnTest extends LiveTabFixture {
     private void key(KeyCode code) {
         act(() -> view.lookup("#column-grip")
@@ -74,8 +76,8 @@ class SideColumnTest extends LiveTabFixture {
 
     @Test
     void aFigureOfOneDigitIsNotShortened() {
-        openLab(1280, 720);
-        act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST01_6382));
+        open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
+        act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
         Label digit = Parts.value("3");
         act(() -> ((Pane) view.lookup(".plan-fact")).getChildren().add(digit));
         assertThat(FxStage.onFx(digit::isTextTruncated)).isFalse();
