@@ -73,7 +73,7 @@ public final class MetricsView extends StackPane {
         TickUnitSource counts = NumberAxis.createIntegerTickUnits();
         HBox upper = row(
                 plot("ops", ChartData::opsPerSecond, quantities::count, counts),
-                plot("latency", ChartData::latencyMicros, quantities::micros, counts),
+                plot("latency", ChartData::latencyMicros, this::millis, counts),
                 plot("memory", ChartData::memoryBytes, quantities::bytes, AxisFormat.byteMarks()));
         HBox lower = row(
                 plot("connections", ChartData::connections, quantities::count, counts),
@@ -210,6 +210,11 @@ public final class MetricsView extends StackPane {
 
     private String bytes(OptionalDouble value) {
         return value.isPresent() ? quantities.bytes(Math.round(value.getAsDouble())) : Quantities.UNKNOWN;
+    }
+
+    /** With decimals, because the marks of the axis can be less than a millisecond apart. */
+    private String millis(long micros) {
+        return messages.get("millis", micros / 1_000.0);
     }
 
     private String rounded(double value) {

@@ -51,7 +51,7 @@ final class WindowContent extends StackPane {
     private final WizardDialogs wizards;
     private Optional<ConfirmView> confirmation = Optional.empty();
     private final DragGhost ghost;
-    private final Region productionFrame = new Region();
+    private final Region productionFrame = productionFrame();
     private final ActionRegistry registry;
     private final BorderPane page = new BorderPane();
     private final KeyboardFocus focus = new KeyboardFocus(this, page, this::hasDialog);
@@ -98,9 +98,7 @@ final class WindowContent extends StackPane {
         setMinSize(0, 0);
         notice.placeOver(Optional.empty());
         getStyleClass().add("window-content");
-        productionFrame.setId("production-frame");
-        productionFrame.setMouseTransparent(true);
-        productionFrame.setVisible(false);
+
         getChildren().setAll(page, productionFrame, dialogs, wizards, notice, ghost);
         subscriptions.add(window.page().subscribe(this::showPage));
         subscriptions.add(focus::dispose);
@@ -141,6 +139,15 @@ final class WindowContent extends StackPane {
         lesson.ifPresent(view -> view.setPresented(isPresenting));
         // take the focus, or it would move from the hidden bar to the next control and show a focus ring there
         requestFocus();
+    }
+
+    /** Lies over the page, so that nothing moves when it appears. */
+    private static Region productionFrame() {
+        Region frame = new Region();
+        frame.setId("production-frame");
+        frame.setMouseTransparent(true);
+        frame.setVisible(false);
+        return frame;
     }
 
     private VBox top() {
