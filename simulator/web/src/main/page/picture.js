@@ -10,6 +10,8 @@ const ICONS = {
 const MIN_WORDED = 50;
 /** A shorter movement of the pointer is a click; in the pixels of the scene. */
 const MIN_DRAG = 6;
+/** The wheel scrolls the rows by one line for so many pixels. */
+const WHEEL_LINE = 40;
 /** The scene of a large screen is magnified, so that a class can read it. */
 const DEFAULT_SIZE = {width: 700, height: 380};
 
@@ -42,6 +44,11 @@ class Picture {
       this.page.dropped(simulator.drop());
       if (!this.grip.isDrag) this.click(...this.grip.from);
     });
+    canvas.addEventListener('wheel', event => {
+      if (event.ctrlKey || !this.shown.still || !simulator.scroll(Math.sign(event.deltaY) * Math.ceil(Math.abs(event.deltaY) / WHEEL_LINE))) return;
+      event.preventDefault();
+      draw(true);
+    }, {passive: false});
     canvas.onpointercancel = () => this.release(() => simulator.cancelDrag());
     for (const kind of ['pointerdown', 'keydown']) document.addEventListener(kind, () => write($('card'), ''));
     $('gossip').onclick = () => this.choose(this.controls.turned);
@@ -60,6 +67,7 @@ class Picture {
   click(x, y) {
     const card = $('card');
     write(card, simulator.click(x, y, language));
+    draw(true);
     const fit = (at, room) => Math.max(0, Math.min(at * this.zoom, room)) + 'px';
     card.style.left = fit(x, $('picture').clientWidth - card.offsetWidth);
     card.style.top = fit(y + MIN_DRAG, $('picture').clientHeight - card.offsetHeight);

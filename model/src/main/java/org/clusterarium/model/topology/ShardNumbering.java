@@ -7,17 +7,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Numbers of shards, from 0, by which views colour and name them. A shard keeps its number when its master is replaced by a replica, when
  * the old master is dead without slots and when it comes back as a replica; new shards take the lowest free number in order of
- * their largest range of slots. Immutable: {@link #next} gives the numbering that follows.
+ * their first server, so that a reconnection after a failover or a move of slots gives the same numbers. Immutable: {@link #next} gives the numbering that follows.
  */
 public final class ShardNumbering {
     /** The number of a node that belongs to no shard: a master that never owned slots, or a node never seen. */
     public static final int NONE = -1;
 
     public static final ShardNumbering EMPTY = new ShardNumbering(Map.of(), Map.of());
+
+    /** Servers that are added later usually come last: redis-9 is before redis-10. */
+    private static final Comparator<NodeAddress> BY_PORT_AND_HOST = Comparator.comparingInt(NodeAddress::port)
+            .thenComparingInt(address -> address.host().length())
+            .thenComparing(NodeAddress::host);
 
     private final Map<NodeId, Integer> numbers;
     private final Map<Integer, SlotSet> slots;
@@ -41,7 +47,7 @@ public final class ShardNumbering {
     public ShardNumbering next(ClusterTopology topology) {
         List<ClusterNode> owners = topology.masters().stream()
                 .filter(topology::isServing)
-                .sorted(Comparator.comparingInt(ShardNumbering::largestRangeStart)
+                .sorted(Comparator.comparing((ClusterNode owner) -> firstServer(owner, topology), BY_PORT_AND_HOST)
                         .thenComparing(ClusterNode.BY_LOWEST_SLOT))
                 .toList();
         Map<NodeId, Integer> next = new TreeMap<>();
@@ -63,12 +69,12 @@ public final class ShardNumbering {
         return numbers.equals(next) && slots.equals(nextSlots) ? this : new ShardNumbering(next, nextSlots);
     }
 
-    /** The first slot of the master's largest range. Sorting by it keeps the order and the colours stable when a few slots move. */
-    private static int largestRangeStart(ClusterNode owner) {
-        return owner.slots().ranges().stream()
-                .max(Comparator.comparingInt(SlotRange::size))
-                .map(SlotRange::first)
-                .orElse(0);
+    /** The lowest address in a master's shard. A host name counts before an IP address, which a pod loses when it restarts. */
+    private static NodeAddress firstServer(ClusterNode owner, ClusterTopology topology) {
+        return Stream.concat(Stream.of(owner), topology.replicasOf(owner.id()).stream())
+                .map(node -> node.namedAddress().orElse(node.address()))
+                .min(BY_PORT_AND_HOST)
+                .orElseThrow();
     }
 
     /** The master that keeps each number. If several masters had the same number, the one with most of its slots keeps it. */

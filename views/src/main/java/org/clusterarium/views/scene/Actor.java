@@ -77,6 +77,10 @@ public record Actor(
         return new Actor(id, name, address, kind, shard, isDown, slots, role, otherNote, Optional.of(running));
     }
 
+    Actor with(Phrase otherNote) {
+        return new Actor(id, name, address, kind, shard, isDown, slots, role, otherNote, timer);
+    }
+
     Token colour() {
         return shard < 0 ? Token.MUTED : Token.shard(shard);
     }
@@ -85,8 +89,8 @@ public record Actor(
         return role.isTrouble() || note.isTrouble();
     }
 
-    /** The text inside its shape: the name that a lab has given it, otherwise the number at the end of its name. */
-    String mark() {
-        return name.matches("[A-Z]+[0-9]*|n[0-9]+") ? name : name.replaceFirst("^.*?([0-9]{1,5})$", "$1");
+    /** Whether its name is one that labs give, such as A2 or n3. */
+    boolean hasLabName() {
+        return name.matches("[A-Z]+[0-9]*|n[0-9]+");
     }
 }

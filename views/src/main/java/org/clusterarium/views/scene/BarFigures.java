@@ -38,7 +38,10 @@ final class BarFigures {
     /** The minimum width of a refusing range, so that even a single slot is visible. */
     private static final double MIN_TROUBLE_WIDTH = 5;
 
+    /** An upright bar is drawn lying, and then mirrored. */
     private final SlotBar bar;
+
+    private final boolean isUpright;
     private final SceneWords words;
     private final List<Figure> figures = new ArrayList<>();
     private final List<Box> frames = new ArrayList<>();
@@ -46,7 +49,8 @@ final class BarFigures {
     private final List<Double> frameSides = new ArrayList<>();
 
     BarFigures(SlotBar bar, SceneWords words) {
-        this.bar = bar;
+        this.bar = bar.lying();
+        isUpright = bar.isUpright();
         this.words = words;
     }
 
@@ -102,7 +106,20 @@ final class BarFigures {
         if (focus.slot() >= 0 && focus.slots().isEmpty()) {
             shown(SlotSet.ofSlots(List.of(focus.slot()))).forEach(range -> outline(range, 0));
         }
-        return figures;
+        return isUpright ? figures.stream().flatMap(BarFigures::upright).toList() : figures;
+    }
+
+    /** An upright bar has no room for texts. The rows tell the same. */
+    private static Stream<Figure> upright(Figure figure) {
+        return switch (figure) {
+            case Rect it -> Stream.of(new Rect(SlotBar.mirrored(it.box()), it.corner(), it.style()));
+            case Hatch it -> Stream.of(new Hatch(SlotBar.mirrored(it.box()), it.ink()));
+            default -> Stream.empty();
+        };
+    }
+
+    static String text(SlotRange range) {
+        return range.size() == 1 ? Integer.toString(range.first()) : range.first() + "–" + range.last();
     }
 
     private Stream<SlotRange> shown(SlotSet slots) {
@@ -145,8 +162,7 @@ final class BarFigures {
     }
 
     private Optional<Figure.Text> label(SlotRange range, Box box, Token ink) {
-        String text = range.size() == 1 ? Integer.toString(range.first()) : range.first() + "–" + range.last();
-        return box.width() < MIN_LABELLED ? Optional.empty() : fitBetweenFrames(Phrase.of(ink, text), box);
+        return box.width() < MIN_LABELLED ? Optional.empty() : fitBetweenFrames(Phrase.of(ink, text(range)), box);
     }
 
     /** Puts a label into the first part of a box where no frame crosses it. */

@@ -3,7 +3,7 @@ package org.clusterarium.views.scene;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.LabelPlacer.Box;
@@ -29,7 +29,6 @@ final class Columns {
     /** The space between a node and its caption. It leaves room for a timer's ring. */
     private static final double MARGIN = 11;
 
-    private static final double MIN_SHARD_WIDTH = 16;
     private static final int MAX_TIERS = 6;
     private static final int MAX_ROWS = 10;
 
@@ -38,9 +37,9 @@ final class Columns {
      *
      * @param masters so many of the first servers share the upper row, so that no ribbon passes another master
      */
-    record Column(Optional<HostStatus> host, List<NodeId> sentinels, List<NodeId> servers, int masters) {
-        Column(Optional<HostStatus> host, List<NodeId> sentinels, List<NodeId> servers) {
-            this(host, sentinels, servers, 0);
+    record Column(HostStatus host, List<NodeId> sentinels, List<NodeId> servers, int masters) {
+        List<NodeId> members() {
+            return Stream.concat(servers.stream(), sentinels.stream()).toList();
         }
 
         int across(int rows) {
@@ -111,19 +110,14 @@ final class Columns {
 
     /** A score bonus, in pixels of radius, for readable grids: masters above replicas, and the nodes of a box in one column. */
     private double preference(int tiers, int rows, int maxServers) {
-        if (columns.getFirst().host().isEmpty()) {
-            // boxes of shards: strongly prefer a single tier, so that each shard stands below its slots
-            boolean isWanted = rows == (columns.size() == 1 ? 1 : Math.min(maxServers, MAX_ROWS));
-            return (isWanted ? 0 : -8 * MAX_RADIUS)
-                    - (columns.size() * MIN_SHARD_WIDTH <= area.width() ? 8 * MAX_RADIUS : 4) * (tiers - 1);
-        }
+
         boolean hasTwoRows = tiers * rows == 2 && (tiers == 1 || columns.size() > 3 && !hasSentinels);
         return (hasTwoRows ? 10 : -10.0 * (tiers - 1)) + (rows == maxServers && columns.size() > 1 ? 22 : 0);
     }
 
     private Grid grid(int tiers, int rows) {
         int perTier = Math.ceilDiv(columns.size(), tiers);
-        double gap = perTier <= MAX_WITH_WIDE_GAP && columns.getFirst().host().isPresent() ? GAP : NARROW_GAP;
+        double gap = perTier <= MAX_WITH_WIDE_GAP ? GAP : NARROW_GAP;
         int across = 1;
         for (int first = 0; first < columns.size(); first += perTier) {
             across = Math.max(
@@ -189,10 +183,9 @@ final class Columns {
     private void fill(Column column, Box box, Choice choice) {
         Grid grid = choice.grid();
         int across = column.across(grid.rows());
-        List<NodeId> members = new ArrayList<>(column.servers());
-        members.addAll(column.sentinels());
+
         groups.add(new Group(
-                column.host(), members, box, new Box(box.left(), box.bottom() - footer, box.width(), footer)));
+                column.host(), column.members(), box, new Box(box.left(), box.bottom() - footer, box.width(), footer)));
         for (int i = 0; i < column.servers().size(); i++) {
             spots.add(spot(
                     column.servers().get(i),

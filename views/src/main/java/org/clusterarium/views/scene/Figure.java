@@ -143,8 +143,12 @@ public sealed interface Figure {
         }
     }
 
-    /** A ribbon that runs downwards through its sections, and bends smoothly between them. Only its two sides are outlined. */
-    record Band(List<Section> sections, Style style) implements Figure {
+    /**
+     * A ribbon that runs downwards through its sections, and bends smoothly between them. Only its two sides are outlined.
+     *
+     * @param isSideways whether it runs to the right instead: x and y of its sections are then exchanged
+     */
+    record Band(List<Section> sections, Style style, boolean isSideways) implements Figure {
         public double top() {
             return sections.getFirst().y();
         }
@@ -167,7 +171,12 @@ public sealed interface Figure {
         }
 
         boolean contains(double x, double y) {
-            return y >= top() && y <= bottom() && x >= at(y).left() && x <= at(y).right();
+            double along = isSideways ? x : y;
+            double across = isSideways ? y : x;
+            return along >= top()
+                    && along <= bottom()
+                    && across >= at(along).left()
+                    && across <= at(along).right();
         }
 
         /** Ease-in, ease-out function; maps 0 … 1 to 0 … 1. */

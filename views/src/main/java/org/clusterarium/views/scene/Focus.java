@@ -23,7 +23,7 @@ import org.clusterarium.model.watch.SlotReadings;
  * @param zoomed the slots that fill the width of the bar
  * @param plan the previewed plan that waits for Apply
  * @param waiting the moves of the operation under way that are paused or wait for their turn
- * @param byHost whether 13 to 60 nodes are grouped by host instead of by shard
+ * @param byHost whether 13 to 60 nodes are grouped by host instead of in rows
  * @param heat the slot readings for the heat map, if the user has requested them
  * @param reducesMotion whether ribbons jump instead of swinging
  * @param turn how far the nodes have come on their way to the chosen layout; see {@link LayoutTurn}
@@ -39,6 +39,7 @@ public record Focus(
         Optional<Plan> plan,
         List<SlotMove> waiting,
         boolean byHost,
+        RowChoice rows,
         Optional<SlotReadings> heat,
         boolean reducesMotion,
         PictureChoice picture,
@@ -59,13 +60,14 @@ public record Focus(
             Optional.empty(),
             List.of(),
             false,
+            RowChoice.DEFAULT,
             Optional.empty(),
             false,
             PictureChoice.DEFAULT,
             1);
 
-    /** Returns a copy that groups up to 60 nodes by host. */
-    public Focus groupedByHost() {
+    /** Returns a copy with rows that are sorted or scrolled otherwise. */
+    public Focus withRows(RowChoice choice) {
         return new Focus(
                 selected,
                 hovered,
@@ -76,7 +78,8 @@ public record Focus(
                 zoomed,
                 plan,
                 waiting,
-                true,
+                byHost,
+                choice,
                 heat,
                 reducesMotion,
                 picture,
@@ -96,6 +99,7 @@ public record Focus(
                 plan,
                 waiting,
                 byHost,
+                rows,
                 heat,
                 reducesMotion,
                 choice,
@@ -115,6 +119,7 @@ public record Focus(
                 plan,
                 waiting,
                 byHost,
+                rows,
                 heat,
                 reducesMotion,
                 picture,

@@ -24,7 +24,7 @@ import org.clusterarium.views.words.NodeNames;
 public record Hearsay(List<News> pieces, Optional<NewsSpread> followed, Optional<List<BeliefChanged>> waits) {
     public static final Hearsay NONE = new Hearsay(List.of(), Optional.empty(), Optional.empty());
 
-    /** Among the hosts, news that nobody has asked for leaves the picture this long after its last arrow. */
+    /** Outside the ring, news that nobody has asked for leaves the picture this long after its last arrow. */
     private static final long LINGER_MICROS = 8_000_000;
 
     /** A host takes a master and a replica with it, and their news comes within this time. That of the master matters. */
@@ -33,7 +33,7 @@ public record Hearsay(List<News> pieces, Optional<NewsSpread> followed, Optional
     public static Hearsay of(NewsHistory history, Moment moment, PictureChoice choice) {
         DeploymentSnapshot snapshot = moment.snapshot();
         int nodes = snapshot.nodes().size() + snapshot.sentinels().all().size();
-        if (nodes > Layout.MAX_FULL_SIZE) {
+        if (nodes > Layout.MAX_RING) {
             return NONE;
         }
         long now = moment.nowMicros();
@@ -51,7 +51,6 @@ public record Hearsay(List<News> pieces, Optional<NewsSpread> followed, Optional
                 .sorted(Comparator.comparingLong(
                         news -> news.beganMicros() - (isMinor(news, snapshot.topology()) ? SAME_FAULT_MICROS : 0)))
                 .reduce((older, newer) -> newer)
-                .filter(any -> isAsked || nodes <= Layout.MAX_BY_HOST)
                 .map(news -> history.spread(news, now))
                 .filter(spread ->
                         isAsked || !spread.knowing().isEmpty() && now - spread.latestMicros() < LINGER_MICROS);

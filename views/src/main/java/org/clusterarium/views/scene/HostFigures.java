@@ -18,7 +18,7 @@ import org.clusterarium.views.scene.Layout.Group;
 import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.FaultWords;
 
-/** Draws the boxes of hosts and shards, with the name, the state and the buttons of each host, and the cuts between hosts. */
+/** Draws the boxes of hosts, with the name, the state and the buttons of each host, and the cuts between hosts. */
 final class HostFigures {
     /** Room beside the hosts of a lab for the button that adds one. */
     static final double ADD_HOST_WIDTH = 34;
@@ -113,16 +113,13 @@ final class HostFigures {
     }
 
     static boolean isOff(Group group) {
-        return group.host().filter(host -> host.state() == ProcessState.KILLED).isPresent();
+        return group.host().state() == ProcessState.KILLED;
     }
 
     private void draw(Group group, Focus focus) {
         boolean isOff = isOff(group);
-        boolean isSelected = focus.host().isPresent()
-                && group.host().map(host -> host.host().name()).equals(focus.host());
-        boolean isWhatIf = group.host()
-                .filter(host -> focus.whatIfHosts().contains(host.host().name()))
-                .isPresent();
+        boolean isSelected = focus.host().equals(Optional.of(group.host().host().name()));
+        boolean isWhatIf = focus.whatIfHosts().contains(group.host().host().name());
         Token usualEdge = isOff ? Token.RACK_DANGER_LINE : isWhatIf ? Token.WARN : Token.RACK_LINE;
         Style style = Style.line(Ink.of(isSelected ? Token.ACCENT : usualEdge), isSelected || isWhatIf ? 2 : 1.2)
                 .dashed(isOff || isWhatIf ? 6 : 0)
@@ -131,14 +128,14 @@ final class HostFigures {
                 group.box(),
                 Math.min(10, Math.min(group.box().width(), group.box().height()) / 6),
                 style));
-        group.host().ifPresent(host -> footer(host, group.footer()));
+        footer(group.host(), group.footer());
     }
 
     private void footer(HostStatus host, Box footer) {
         double padding = footer.width() >= WIDE_FOOTER_WIDTH ? PADDING : 5;
         double left = footer.left() + padding;
         double right = buttons(host, footer);
-        Phrase name = SceneWords.host(Token.TEXT, host.host().name());
+        Phrase name = words.host(Token.TEXT, host);
         Box room = new Box(left, footer.top(), right - left, footer.height());
         Optional<Figure.Text> nameText = Optional.of(room)
                 .filter(any -> footer.height() > BUTTON + 6)
@@ -172,7 +169,8 @@ final class HostFigures {
     /** Places the buttons from the right, as many as leave room for the name. Returns their left edge. */
     private double buttons(HostStatus host, Box footer) {
         double right = footer.right() - 4;
-        if (!hasButtons) {
+        // a host that only a plan knows has no menu yet
+        if (!hasButtons || !moment.snapshot().hosts().contains(host)) {
             return right;
         }
         String name = host.host().name();
@@ -238,10 +236,8 @@ final class HostFigures {
         Box before = groups.get(right - 1).box();
         Box gap =
                 new Box(before.right(), before.top(), groups.get(right).box().left() - before.right(), before.height());
-        List<String> names = groups.stream()
-                .flatMap(group -> group.host().stream())
-                .map(host -> host.host().name())
-                .toList();
+        List<String> names =
+                groups.stream().map(group -> group.host().host().name()).toList();
         Set<String> cut = moment.faults().cutOff();
         boolean isCut = cut.contains(names.get(right - 1)) != cut.contains(names.get(right));
         if (isCut && gap.width() > 0) {

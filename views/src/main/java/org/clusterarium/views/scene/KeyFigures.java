@@ -47,7 +47,7 @@ final class KeyFigures {
         journey = KeyJourney.of(trail, scene.bar().isPresent());
         scene.bar().ifPresent(this::markSlot);
         trail.copies().forEach(this::drawCopy);
-        trail.loss().flatMap(loss -> taggable(loss.master())).ifPresent(this::drawLoss);
+        trail.loss().flatMap(loss -> scene.layout().spot(loss.master())).ifPresent(this::drawLoss);
         journey.legAt(nowMicros).ifPresentOrElse(this::drawLeg, this::drawWaiting);
     }
 
@@ -60,7 +60,9 @@ final class KeyFigures {
             Style style = Style.line(Ink.of(Token.BACKGROUND), 1).on(Ink.of(Token.TEXT));
             sprites.add(new Sprite(
                     "slot",
-                    Box.around(start().x(), bar.box().bottom(), MARK + 2, MARK + 2),
+                    bar.isUpright()
+                            ? Box.around(bar.box().right(), start().y(), MARK + 2, MARK + 2)
+                            : Box.around(start().x(), bar.box().bottom(), MARK + 2, MARK + 2),
                     List.of(new Rect(Box.around(0, 0, MARK, MARK), 2, style))));
         }
     }
@@ -68,19 +70,13 @@ final class KeyFigures {
     /** Where the client sends from: the slot of the key, or without slots the top of the picture. */
     private Point start() {
         return scene.bar()
-                .map(bar -> new Point(
-                        (bar.x(trail.slot()) + bar.x(trail.slot() + 1)) / 2,
-                        bar.box().middleY()))
+                .map(bar -> bar.part(trail.slot()))
+                .map(part -> new Point(part.middleX(), part.middleY()))
                 .orElseGet(this::client);
     }
 
     private Point client() {
         return new Point(scene.bounds().left() + CLIENT_X, scene.bounds().top() + HEIGHT / 2);
-    }
-
-    /** The place of a node that is large enough for a tag. */
-    private Optional<Spot> taggable(NodeId node) {
-        return scene.layout().spot(node).filter(spot -> scene.layout().isFullSize(node));
     }
 
     private void addTag(Spot spot, String text, Style style) {
@@ -91,7 +87,7 @@ final class KeyFigures {
     private void drawCopy(NodeId node, KeyTrail.Copy copy) {
         long arrivalMicros = journey.arrivalMicros(copy);
         boolean hasArrived = nowMicros >= arrivalMicros;
-        Optional<Spot> place = taggable(node);
+        Optional<Spot> place = scene.layout().spot(node);
         if (place.isEmpty()
                 || trail.loss().filter(loss -> loss.master().equals(node)).isPresent()) {
             return;
@@ -117,7 +113,7 @@ final class KeyFigures {
         return scene.layout()
                 .spot(from)
                 .flatMap(start ->
-                        scene.layout().spot(to).map(end -> scene.routes().arrow(start, end)));
+                        scene.layout().spot(to).map(end -> scene.routes().replication(start, end)));
     }
 
     private void drawLoss(Spot master) {

@@ -14,35 +14,32 @@ import org.clusterarium.views.control.LabelPlacer.Box;
 /**
  * The positions of the boxes and nodes of a scene.
  *
- * @param groups the boxes around hosts or shards
- * @param spots the node positions; a node that is also drawn in full above the cells has two, its cell first
- * @param byId the larger spot of each node
+ * @param groups the boxes of the hosts
+ * @param spots the positions of the nodes that are in view
  */
 public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Map<NodeId, Spot> byId) {
-    /** Above this number, nodes are grouped by shard, unless the user chooses grouping by host. */
+    /** Above this number, nodes stand in rows, unless the user chooses grouping by host. */
     public static final int MAX_BY_HOST = 12;
-    /** Above this number, nodes are drawn as small cells. */
-    public static final int MAX_FULL_SIZE = 60;
+    /** Above this number, nodes fit neither into a ring nor into the boxes of their hosts. */
+    public static final int MAX_RING = 60;
 
     private static final double TYPICAL_LABEL_WIDTH = 84;
 
     /** How nodes are grouped into boxes. */
     public enum Grouping {
         HOSTS,
-        SHARDS,
-        /** One small cell for each node in the box of its host, and one shard in full above them. */
-        CELLS,
+        /** One row for each shard; see {@link Rows}. */
+        ROWS,
         /** The nodes in a ring, and below it a flat box for each host. */
         RING
     }
 
     /**
-     * A box around nodes.
+     * The box of a host.
      *
-     * @param host empty for the box of a shard
      * @param footer its lowest part, for its name and its buttons
      */
-    public record Group(Optional<HostStatus> host, List<NodeId> members, Box box, Box footer) {
+    public record Group(HostStatus host, List<NodeId> members, Box box, Box footer) {
         private Box usualName() {
             return new Box(footer.left(), footer.top(), Math.min(TYPICAL_LABEL_WIDTH, footer.width()), footer.height());
         }
@@ -56,7 +53,7 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
      * @param laneTop the y from which its ribbon passes beside other nodes; the node's own y if no node is above it
      */
     public record Spot(NodeId id, double x, double y, double radius, Box caption, double align, double laneTop) {
-        /** Extra hit area around a node, so that even the smallest cell can be clicked. */
+        /** Extra hit area around a node, so that even the smallest one can be clicked. */
         private static final double TOLERANCE = 3;
 
         boolean contains(double pointX, double pointY) {
@@ -117,17 +114,12 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
 
     /** Whether each host has a box with room for its buttons. */
     boolean isByHost() {
-        return grouping == Grouping.HOSTS || grouping == Grouping.RING && footerHeight() > 0;
+        return grouping == Grouping.HOSTS || footerHeight() > 0;
     }
 
     /** Where a node is; empty if it is not in the picture. */
     public Optional<Spot> spot(NodeId node) {
         return Optional.ofNullable(byId.get(node));
-    }
-
-    /** Whether the node is drawn at full size, not only as a cell. */
-    boolean isFullSize(NodeId node) {
-        return grouping == Grouping.CELLS ? groups.getLast().members().contains(node) : byId.containsKey(node);
     }
 
     /** The height of the footers of the lowest boxes. They hold buttons, so lines must not cross them. */
@@ -137,8 +129,7 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
 
     /** The areas that captions and box names typically cover. They do not depend on the text, so that arrows stay still when it changes. */
     List<Box> labelAreas() {
-        Stream<Box> captions =
-                byId.values().stream().filter(spot -> isFullSize(spot.id())).map(Spot::usualCaption);
+        Stream<Box> captions = byId.values().stream().map(Spot::usualCaption);
         return Stream.concat(captions, groups.stream().map(Group::usualName))
                 .filter(box -> box.height() > 0)
                 .toList();

@@ -24,6 +24,9 @@ final class LinkFigures {
     /** With more nodes than this, grouped by host, only the arrows of the hovered or selected node are drawn. */
     private static final int MAX_ALL_ARROWS = 20;
 
+    /** A planned arrow keeps this far from the present one, which a failover reverses. */
+    private static final double PLANNED_LANE = 4;
+
     private final Moment moment;
     private final RecentEvents events;
     private final Map<NodeId, Actor> actors;
@@ -42,13 +45,21 @@ final class LinkFigures {
     }
 
     /** @param stepsBack whether arrows of news need the attention */
-    List<Figure> draw(Focus focus, boolean stepsBack) {
+    List<Figure> draw(Focus focus, PlannedChanges plan, boolean stepsBack) {
+        plan.masters()
+                .forEach((replica, master) -> between(
+                        master,
+                        replica,
+                        (from, to) -> new Figure.Stroke(
+                                routes.replication(from, to).lane(PLANNED_LANE),
+                                Style.line(Ink.of(Token.TEXT), 2).dashed(5),
+                                true)));
         if (layout.grouping() == Layout.Grouping.RING
                 && moment.snapshot().topology().has(Capability.BUS)) {
             // the lines of a ring belong to the bus
             return figures;
         }
-        if (actors.size() <= Layout.MAX_BY_HOST) {
+        if (actors.size() <= Layout.MAX_BY_HOST && layout.grouping() != Layout.Grouping.ROWS) {
             if (!stepsBack) {
                 drawKnownNodeLinks();
             }
@@ -59,7 +70,7 @@ final class LinkFigures {
         boolean showsAll = layout.grouping() != Layout.Grouping.HOSTS || actors.size() <= MAX_ALL_ARROWS;
         for (ClusterNode replica : moment.snapshot().topology().nodes()) {
             replica.masterId()
-                    .filter(master -> layout.isFullSize(master) && layout.isFullSize(replica.id()))
+                    .filter(master -> layout.spot(replica.id()).isPresent())
                     .filter(master -> showsAll
                             || focus.hoveredOrSelected()
                                     .filter(List.of(master, replica.id())::contains)
@@ -93,7 +104,7 @@ final class LinkFigures {
         between(master.id(), replica.id(), (from, to) -> {
             Style line = Style.line(
                     new Ink(master.colour(), works && !stepsBack ? 1 : 0.4), Math.clamp(from.radius() / 10, 1.5, 3.5));
-            Curve route = routes.arrow(from, to);
+            Curve route = routes.replication(from, to);
             if (works) {
                 working.add(route);
             }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.TraceEvent;
@@ -23,7 +22,8 @@ import org.clusterarium.views.theme.Token;
 
 /**
  * The picture of a deployment at one moment: shapes, texts and hit areas. It reads from top to bottom, as a write travels: slot bar, ribbon, master,
- * arrow, replica. It is a pure function of its arguments and knows no toolkit. {@link Motion} adds what changes with every frame.
+ * arrow, replica. With many nodes, or several masters of Sentinels, it is turned into {@link Rows}.
+ * It is a pure function of its arguments and knows no toolkit. {@link Motion} adds what changes with every frame.
  */
 public final class LiveScene {
     private static final double MARGIN = 4;
@@ -34,6 +34,11 @@ public final class LiveScene {
     private final Moment moment;
     private final SceneWords words;
     private final RecentEvents events;
+    private final Loads loads;
+    private final PlannedChanges plan;
+    private final TopLine topLine;
+    private final Optional<Rows> rows;
+    private final Optional<RowFigures> rowFigures;
     private final ServerActors servers;
     private final Map<NodeId, Actor> actors = new LinkedHashMap<>();
     private final Optional<SlotBar> bar;
@@ -56,58 +61,63 @@ public final class LiveScene {
     }
 
     /** Builds the scene of a moment for a viewport. */
-    public LiveScene(Moment moment, Hearsay hearsay, Focus focus, Viewport viewport) {
-        this.moment = moment;
-        words = new SceneWords(moment.snapshot(), viewport.language());
+    public LiveScene(Moment whole, Hearsay hearsay, Focus focus, Viewport viewport) {
+        words = new SceneWords(whole.snapshot(), viewport.language());
+        Optional<String> alone =
+                focus.rows().alone().filter(whole.snapshot().sentinels().masterNames()::contains);
+        moment = alone.map(whole::only).orElse(whole);
         events = new RecentEvents(moment);
-        servers = new ServerActors(moment, focus, events, words);
+        loads = new Loads(moment);
+        plan = new PlannedChanges(focus.plan(), whole.snapshot(), words);
+        servers = new ServerActors(moment, focus, events, words, loads);
         addActors(hearsay, focus);
         bounds = new Box(
                 MARGIN,
                 MARGIN,
                 Math.max(1, viewport.width() - 2 * MARGIN),
                 Math.max(1, viewport.height() - 2 * MARGIN));
-        bar = bar(focus);
-        boolean isRing = focus.picture().isRing() && actors.size() <= Layout.MAX_FULL_SIZE;
-        Box area = area(isRing, focus, viewport);
-        layout = arrange(isRing, focus, viewport);
+        boolean isRing = focus.picture().isRing() && actors.size() <= Layout.MAX_RING;
+        topLine = new TopLine(bounds, alone, hasRows(focus) && !isRing, words);
+        Optional<Rows> table =
+                hasRows(focus) && (!isRing || focus.turn() < 1) ? Optional.of(rows(focus)) : Optional.empty();
+        rows = table.filter(any -> !isRing);
+        bar = rows.isPresent() ? rows.get().bar() : bar(focus);
+        Box area = area(isRing, viewport);
+        layout = arrange(isRing, table, focus, viewport);
         // the layout is that of the truth, so that another view moves no node
         Optional<OwnWorld> world = focus.picture().seenBy().flatMap(name -> OwnWorld.of(name, moment, words));
         world.ifPresent(own -> actors.replaceAll((id, actor) -> own.believed(actor)));
         Moment shown = world.map(OwnWorld::moment).orElse(moment);
         hosts = new HostFigures(moment, layout, focus, words, viewport);
+        rowFigures = rows.map(lines -> new RowFigures(lines, moment, loads, words, focus));
         NodeFigures nodes = new NodeFigures(words, layout.grouping());
-        labels.addAll(new Captions(shown.snapshot(), words, layout, nodes)
+        labels.addAll(new Captions(shown.snapshot(), words, layout, nodes, rows.map(Rows::columns))
                 .of(actors, focus.picture().showsEpochs()));
         routes = new Routes(
                 layout,
-                layout.labelAreas(),
+                rows.isPresent() ? labels.stream().map(Figure.Text::box).toList() : layout.labelAreas(),
                 new Box(area.left(), area.top(), area.width(), area.height() - layout.footerHeight()));
         links = new LinkFigures(shown, events, actors, layout, routes);
-        lines = new ArrayList<>(links.draw(focus, hearsay.hasArrows()));
-        labels.addAll(hosts.labels());
+        lines = new ArrayList<>(links.draw(focus, plan, hearsay.hasArrows()));
+        addLabels(hearsay, focus);
         news = new SceneNews(
                 moment,
                 hearsay,
                 words,
                 new NewsFigures(layout, routes, takenRoom()),
                 isRing ? Ring.panel(area) : Optional.empty());
-        double newsTop = bar.map(slots -> slots.box().bottom() + 6).orElse(bounds.top());
+        double newsTop = bar.map(slots -> slots.box().bottom() + 6).orElse(topLine.bottom());
         news.draw(
                 focus.picture(),
-                new Box(area.left(), newsTop, (isRing ? Ring.room(area) : area).width(), area.bottom() - newsTop));
+                rows.isPresent()
+                        ? bounds
+                        : new Box(
+                                area.left(),
+                                newsTop,
+                                (isRing ? Ring.room(area) : area).width(),
+                                area.bottom() - newsTop));
         lines.addAll(news.arrows());
-        figures.addAll(hosts.figures());
-        figures.addAll(isRing ? new RingFigures(layout).draw(moment, actors) : hosts.cuts(links.working()));
-        bar.ifPresent(slots -> {
-            drawRibbons(new Ribbons(slots, layout), focus);
-            figures.addAll(new BarFigures(slots, words)
-                    .draw(actors.values(), world.isPresent() ? Map.of() : servers.refusals(), shown, focus));
-        });
-        figures.addAll(lines);
-        layout.spots()
-                .forEach(spot -> actor(spot.id()).ifPresent(actor -> figures.addAll(nodes.draw(actor, spot, focus))));
-        figures.addAll(news.marks());
+        addFigures(nodes, shown, world.isPresent() ? Map.of() : servers.refusals(), focus);
         pillTracks = new PillTracks(
                 layout,
                 Stream.concat(labels.stream().map(Figure.Text::box), news.boxes().stream())
@@ -116,30 +126,111 @@ public final class LiveScene {
                 bounds);
     }
 
+    private void addLabels(Hearsay hearsay, Focus focus) {
+        boolean hasBanner =
+                hearsay.followed().isPresent() || focus.picture().seenBy().isPresent();
+        topLine.draw(focus.rows(), rows, moment.snapshot().hosts().size(), hasBanner && rows.isPresent());
+        labels.addAll(topLine.labels());
+        labels.addAll(hosts.labels());
+        rowFigures.ifPresent(drawn -> labels.addAll(drawn.labels()));
+    }
+
+    private void addFigures(NodeFigures nodes, Moment shown, Map<NodeId, Refusal> refusals, Focus focus) {
+        figures.addAll(hosts.figures());
+        rowFigures.ifPresent(drawn -> figures.addAll(drawn.figures()));
+        figures.addAll(
+                layout.grouping() == Layout.Grouping.RING
+                        ? new RingFigures(layout).draw(moment, actors)
+                        : hosts.cuts(links.working()));
+        bar.ifPresent(slots -> {
+            drawRibbons(ribbons(slots), focus);
+            figures.addAll(new BarFigures(slots, words).draw(actors.values(), refusals, shown, focus));
+        });
+        figures.addAll(lines);
+        for (Spot spot : layout.spots()) {
+            actor(spot.id()).ifPresent(actor -> {
+                figures.addAll(nodes.draw(actor, spot, focus));
+                dashes(actor, focus).ifPresent(ink -> figures.add(NodeFigures.dashes(actor, spot, ink)));
+            });
+        }
+        figures.addAll(news.marks());
+    }
+
+    /** The colour of the dashes around a node that the plan changes, or whose host is chosen and has no box around it. */
+    private Optional<Token> dashes(Actor actor, Focus focus) {
+        Optional<String> host = rows.map(Rows::columns)
+                .filter(columns -> columns.kind() != RowColumns.Kind.HOSTS)
+                .flatMap(columns -> columns.hostOf(actor.id()))
+                .map(status -> status.host().name());
+        if (host.filter(focus.whatIfHosts()::contains).isPresent()) {
+            return Optional.of(Token.WARN);
+        } else if (host.isPresent() && host.equals(focus.host())) {
+            return Optional.of(Token.ACCENT);
+        }
+        return Optional.of(Token.TEXT).filter(any -> plan.nodes().contains(actor.id()));
+    }
+
+    /** The nodes that a plan adds do not count, so that no plan turns the picture. */
+    private boolean hasRows(Focus focus) {
+        return moment.size() > Layout.MAX_BY_HOST
+                ? !focus.byHost() || moment.size() > Layout.MAX_RING
+                : moment.snapshot().sentinels().masterNames().size() > 1;
+    }
+
+    private Rows rows(Focus focus) {
+        Set<NodeId> changing = new HashSet<>(plan.nodes());
+        Stream.concat(focus.planned(moment).stream(), moment.moving().stream())
+                .forEach(move -> changing.addAll(List.of(move.source(), move.target())));
+        return new Rows(
+                ShardRow.of(moment, actors.values(), plan, loads, focus.rows().order()),
+                new Arrangement(moment, actors, words, Set.of()).hosts(),
+                actor -> urgency(actor, changing),
+                new Box(
+                        bounds.left(),
+                        topLine.bottom(),
+                        bounds.width(),
+                        Math.max(1, bounds.bottom() - topLine.bottom())),
+                moment,
+                focus,
+                words);
+    }
+
+    /** How much it matters that a node stays in view when the rows scroll; 0 if not at all. */
+    private int urgency(Actor actor, Set<NodeId> changing) {
+        boolean isTroubled = actor.isDown() || actor.isTroubled();
+        if (actor.kind() == Actor.Kind.SENTINEL
+                || events.isElecting(actor.id())
+                || isTroubled && !actor.slots().isEmpty()) {
+            return 4;
+        } else if (loads.of(actor.id()).filter(Loads.Load::standsOut).isPresent()) {
+            return 3;
+        }
+        return changing.contains(actor.id()) ? 2 : isTroubled ? 1 : 0;
+    }
+
     private void addActors(Hearsay hearsay, Focus focus) {
         SentinelActors sentinels = new SentinelActors(moment, events, words);
-        Stream.concat(servers.all().stream(), sentinels.all().stream()).forEach(actor -> actors.put(actor.id(), actor));
+        Stream.concat(servers.all().stream(), sentinels.all().stream())
+                .forEach(actor -> actors.put(actor.id(), plan.noted(actor)));
         new Timeouts(moment, events, words, actors, hearsay).addToActors();
         focus.plan().stream()
-                .flatMap(plan -> Stream.concat(servers.newcomers(plan).stream(), sentinels.newcomers(plan).stream()))
+                .flatMap(staged ->
+                        Stream.concat(servers.newcomers(staged).stream(), sentinels.newcomers(staged).stream()))
                 .forEach(actor -> actors.putIfAbsent(actor.id(), actor));
     }
 
     private Optional<SlotBar> bar(Focus focus) {
-        double top = bounds.top() + (focus.heat().isPresent() ? BarFigures.HEAT_HEIGHT : 2);
-        return Optional.of(new SlotBar(new Box(bounds.left(), top, bounds.width(), BAR_HEIGHT), focus.zoomed()))
-                .filter(any -> moment.snapshot().topology().has(Capability.SLOTS) && !actors.isEmpty())
-                // until a server has answered, a deployment counts as a cluster, but Sentinels watch none
-                .filter(any -> moment.snapshot().sentinels().isEmpty());
+        double top = topLine.bottom() + (focus.heat().isPresent() ? BarFigures.HEAT_HEIGHT : 2);
+        return Optional.of(new SlotBar(new Box(bounds.left(), top, bounds.width(), BAR_HEIGHT), focus.zoomed(), false))
+                .filter(any -> moment.hasSlots() && !actors.isEmpty());
     }
 
     /** The room for the boxes, or for the ring, which has no ribbons. */
-    private Box area(boolean isRing, Focus focus, Viewport viewport) {
-        double top = bar.map(shown -> shown.box().bottom() + (isRing ? 2 * MARGIN : bounds.height() * RIBBON_SHARE))
-                .orElse(bounds.top());
-        boolean addsHosts = moment.isLab()
-                && viewport.addsNodes()
-                && actors.size() <= (focus.byHost() || isRing ? Layout.MAX_FULL_SIZE : Layout.MAX_BY_HOST);
+    private Box area(boolean isRing, Viewport viewport) {
+        double top = bar.filter(shown -> !shown.isUpright())
+                .map(shown -> shown.box().bottom() + (isRing ? 2 * MARGIN : bounds.height() * RIBBON_SHARE))
+                .orElse(topLine.bottom());
+        boolean addsHosts = moment.isLab() && viewport.addsNodes();
         return new Box(
                 bounds.left(),
                 top,
@@ -148,14 +239,14 @@ public final class LiveScene {
     }
 
     /** The layout, with the nodes on their way if the user has just turned it, or a replica has just been promoted. */
-    private Layout arrange(boolean isRing, Focus focus, Viewport viewport) {
+    private Layout arrange(boolean isRing, Optional<Rows> table, Focus focus, Viewport viewport) {
         Set<NodeId> masters = Moment.serving(moment.snapshot());
-        Layout target = arrange(isRing, masters, focus, viewport);
-        if (actors.size() > Layout.MAX_FULL_SIZE) {
-            return target;
-        } else if (focus.turn() < 1) {
+        Layout target = arrange(isRing, masters, table, viewport);
+        if (focus.turn() < 1 && actors.size() <= Layout.MAX_RING) {
             isSwinging = true;
-            return target.from(arrange(!isRing, masters, focus, viewport), focus.turn());
+            return target.from(arrange(!isRing, masters, table, viewport), focus.turn());
+        } else if (rows.isPresent()) {
+            return target;
         }
         Set<NodeId> before = new HashSet<>(masters);
         double fraction = 1;
@@ -167,13 +258,13 @@ public final class LiveScene {
             }
         }
         isSwinging = fraction < 1 && !isRing && !focus.reducesMotion();
-        return isSwinging ? target.from(arrange(false, before, focus, viewport), fraction) : target;
+        return isSwinging ? target.from(arrange(false, before, table, viewport), fraction) : target;
     }
 
-    private Layout arrange(boolean isRing, Set<NodeId> masters, Focus focus, Viewport viewport) {
-        Arrangement arrangement = new Arrangement(moment, actors, events, masters);
-        Box area = area(isRing, focus, viewport);
-        return isRing ? arrangement.ring(area) : arrangement.in(area, focus);
+    private Layout arrange(boolean isRing, Set<NodeId> masters, Optional<Rows> table, Viewport viewport) {
+        Arrangement arrangement = new Arrangement(moment, actors, words, masters);
+        Box area = area(isRing, viewport);
+        return isRing ? arrangement.ring(area) : table.map(Rows::layout).orElseGet(() -> arrangement.in(area));
     }
 
     /** The promotion of a master whose ribbon is still on its way. */
@@ -199,7 +290,7 @@ public final class LiveScene {
         for (Ribbon ribbon :
                 layout.grouping() == Layout.Grouping.RING ? List.<Ribbon>of() : maker.of(actors.values(), focus)) {
             ribbons.add(swing(ribbon.master())
-                    .filter(any -> isSwinging)
+                    .filter(any -> isSwinging && rows.isEmpty())
                     .flatMap(promotion -> layout.spot(promotion.formerMaster())
                             .map(former -> maker.swinging(ribbon, former, swung(promotion))))
                     .orElse(ribbon));
@@ -208,6 +299,12 @@ public final class LiveScene {
         Stream.of(focus.planned(moment), moment.flowing(), moment.manualMigrations())
                 .flatMap(List::stream)
                 .forEach(move -> band(move.slots(), move.target()).ifPresent(figures::add));
+        plan.gains().forEach((master, slots) -> band(slots, master).ifPresent(figures::add));
+    }
+
+    private Ribbons ribbons(SlotBar slots) {
+        return new Ribbons(
+                slots, layout, rows.map(shown -> shown.titles().right()).orElse(0.0));
     }
 
     /** The dashed ribbon along which slots would go to a master. */
@@ -218,7 +315,7 @@ public final class LiveScene {
     }
 
     Optional<Band> band(SlotSet slots, Spot end, Token colour) {
-        return bar.flatMap(shown -> new Ribbons(shown, layout).planned(slots, end, colour));
+        return bar.flatMap(shown -> ribbons(shown).planned(slots, end, colour));
     }
 
     /** The bottom layer, in painting order. It stays equal while nothing happens. */
@@ -231,38 +328,14 @@ public final class LiveScene {
         return labels;
     }
 
-    /** What to paint below a label that a line could not avoid. The line shows faintly through it, so that the eye can follow it. */
+    /** What to paint above the figures: the gauges of the load, which change with each poll. */
+    public List<Figure.Rect> gauges() {
+        return rowFigures.map(RowFigures::gauges).orElse(List.of());
+    }
+
+    /** What to paint below a label that a line crosses. */
     public Optional<Figure.Rect> backing(Figure.Text label) {
-        Box text = label.box();
-        Box box = Box.around(text.middleX(), text.middleY(), text.width() + 6, text.height() + 2);
-        // a thick line touches the label even if its middle does not
-        Box near = Box.around(box.middleX(), box.middleY(), box.width() + 4, box.height() + 4);
-        boolean isCrossed = false;
-        double left = box.left();
-        double right = box.right();
-        for (Figure figure : lines) {
-            if (figure instanceof Figure.Stroke line && line.curve().crosses(near)) {
-                isCrossed = true;
-                // the head of an arrow tells its direction, so the backing ends before it
-                if (line.hasHead() && box.contains(line.endX(), line.endY())) {
-                    if (line.endX() < box.middleX()) {
-                        left = line.endX() + line.headLength();
-                    } else {
-                        right = line.endX() - line.headLength();
-                    }
-                }
-            }
-        }
-        if (!isCrossed) {
-            return Optional.empty();
-        }
-        boolean isOff = layout.groupAt(box.middleX(), box.middleY())
-                .filter(HostFigures::isOff)
-                .isPresent();
-        return Optional.of(new Figure.Rect(
-                new Box(left, box.top(), right - left, box.height()),
-                3,
-                Figure.Style.filled(new Figure.Ink(isOff ? Token.RACK_DANGER : Token.RACK, 0.88))));
+        return Backing.of(label, lines, layout);
     }
 
     /** The buttons and their positions. */
@@ -276,6 +349,29 @@ public final class LiveScene {
 
     public Layout layout() {
         return layout;
+    }
+
+    /** The rows; empty if the nodes stand in their hosts, or in a ring. */
+    public Optional<Rows> rows() {
+        return rows;
+    }
+
+    /** The texts that sort the rows, or choose among the masters of Sentinels. */
+    public List<RowChoice.Offer> offers() {
+        return Stream.concat(topLine.offers().stream(), rowFigures.stream().flatMap(drawn -> drawn.offers().stream()))
+                .toList();
+    }
+
+    /** What a click at a point makes of the rows; empty unless it hits one of the {@link #offers}, or the scroll bar. */
+    public Optional<RowChoice> choiceAt(double x, double y) {
+        return offers().stream()
+                .filter(offer -> offer.box().contains(x, y))
+                .map(RowChoice.Offer::choice)
+                .findFirst()
+                .or(() -> rows.filter(shown -> shown.track()
+                                .filter(track -> track.contains(x, y))
+                                .isPresent())
+                        .map(shown -> shown.scrolledTo(y)));
     }
 
     /** The slot bar; empty if the deployment is not a cluster. */
@@ -293,15 +389,15 @@ public final class LiveScene {
     }
 
     /**
-     * The node whose messages are shown in a large scene: an election's candidate or recent winner, or else the first running node. If nodes are drawn as cells,
-     * only an election selects a node.
+     * The node whose messages are shown in a large scene: an election's candidate or recent winner, or else the first running node. Among very many nodes,
+     * only an election selects one.
      */
     public Optional<NodeId> featuredNode() {
         return actors.keySet().stream()
                 .filter(events::isElecting)
                 .findFirst()
                 .or(() -> layout.spots().stream()
-                        .filter(spot -> layout.grouping() != Layout.Grouping.CELLS)
+                        .filter(spot -> actors.size() <= Layout.MAX_RING)
                         .flatMap(spot -> actor(spot.id()).stream())
                         .filter(actor -> !actor.isDown())
                         .map(Actor::id)
@@ -326,7 +422,7 @@ public final class LiveScene {
     /** The slot at a point of the bar; -1 elsewhere. */
     public int slotAt(double x, double y) {
         return bar.filter(shown -> shown.box().contains(x, y))
-                .map(shown -> shown.slotAt(x))
+                .map(shown -> shown.slotAt(shown.along(x, y)))
                 .orElse(-1);
     }
 
@@ -338,7 +434,7 @@ public final class LiveScene {
                 .findFirst();
     }
 
-    /** The node whose shape, caption, range of the bar or ribbon is at a point. */
+    /** The node whose shape, caption, range of the bar, ribbon or load is at a point. */
     public Optional<NodeId> nodeAt(double x, double y) {
         return layout.nodeAt(x, y)
                 .or(() -> layout.byId().values().stream()
@@ -350,12 +446,14 @@ public final class LiveScene {
                 .or(() -> ribbons.reversed().stream()
                         .filter(ribbon -> ribbon.band().contains(x, y))
                         .map(Ribbon::master)
-                        .findFirst());
+                        .findFirst())
+                .or(() -> rows.filter(shown -> shown.load().contains(x, y)).flatMap(shown -> shown.masterAt(x, y)));
     }
 
-    /** The drop target at a point: the result of {@link #nodeAt}, or else the nearest master in the box at that point. */
+    /** The drop target at a point: the result of {@link #nodeAt}, or else the master of the row there, or the nearest one in the box. */
     public Optional<NodeId> targetAt(double x, double y) {
         return nodeAt(x, y)
+                .or(() -> rows.flatMap(shown -> shown.masterAt(x, y)))
                 .or(() -> layout.groupAt(x, y).stream()
                         .flatMap(group -> group.members().stream())
                         .filter(id -> actor(id)

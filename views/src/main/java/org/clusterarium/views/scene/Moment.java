@@ -1,21 +1,27 @@
 package org.clusterarium.views.scene;
 
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.KeyTrail;
@@ -34,7 +40,7 @@ import org.clusterarium.model.watch.Deployment;
  * @param faults the network, disk and clock faults that are active at that time
  * @param shards the number of each shard, which gives it its colour
  * @param fedReplicas the replicas that have received writes in the last seconds
- * @param hostOrder the addresses of the hosts from left to right; hosts that it lacks come last
+ * @param memoryLimits {@code maxmemory} of the masters, in bytes, as far as it is known
  * @param isLab whether the user can kill and add hosts
  * @param findings the results of the latest check; they show which masters refuse writes
  * @param nodeTimeoutMillis {@code cluster-node-timeout}; empty if it is unknown
@@ -48,7 +54,7 @@ public record Moment(
         LastingFaults faults,
         ShardNumbering shards,
         Set<NodeId> fedReplicas,
-        List<String> hostOrder,
+        Map<NodeId, Long> memoryLimits,
         boolean isLab,
         List<Finding> findings,
         OptionalLong nodeTimeoutMillis,
@@ -71,7 +77,7 @@ public record Moment(
             LastingFaults.NONE,
             ShardNumbering.EMPTY,
             Set.of(),
-            List.of(),
+            Map.of(),
             false,
             List.of(),
             OptionalLong.empty(),
@@ -82,8 +88,6 @@ public record Moment(
     public static Moment of(Deployment deployment, long nowMicros, ShardNumbering shards) {
         Timeline past = deployment.timeline();
         DeploymentSnapshot snapshot = ShownMoments.withStops(past.snapshotAt(nowMicros), past, nowMicros);
-        // from the start of the record, so that the picture is the same whenever the user opens it
-        DeploymentSnapshot start = past.snapshotAt(Long.MIN_VALUE);
 
         return new Moment(
                 snapshot,
@@ -92,9 +96,7 @@ public record Moment(
                 LastingFaults.at(past, nowMicros),
                 shards,
                 fed(past.snapshotAt(snapshot.timeMicros() - FED_MICROS), snapshot),
-                deployment.lab().isPresent()
-                        ? List.of()
-                        : hostsBySlots(serving(start).isEmpty() ? snapshot : start),
+                Map.of(),
                 deployment.lab().isPresent(),
                 List.of(),
                 deployment.lab().map(Lab::timeoutMillis).orElse(OptionalLong.empty()),
@@ -102,21 +104,69 @@ public record Moment(
                 KeyTrail.at(past, nowMicros));
     }
 
-    /** The hosts in the order of their masters' slots, so that the ribbons do not cross. Empty while no master has slots. */
-    private static List<String> hostsBySlots(DeploymentSnapshot snapshot) {
-        Set<NodeId> masters = serving(snapshot);
-        if (masters.isEmpty() || !snapshot.topology().has(Capability.SLOTS)) {
-            return List.of();
+    /** Whether there are slots to draw. Until a server has answered, a deployment counts as a cluster, but Sentinels watch none. */
+    boolean hasSlots() {
+        return snapshot.topology().has(Capability.SLOTS) && snapshot.sentinels().isEmpty();
+    }
+
+    /** The number of servers and Sentinels. */
+    int size() {
+        return snapshot.topology().nodes().size() + snapshot.sentinels().all().size();
+    }
+
+    /** For each server, what the Sentinels call its master. The Sentinel with the newest configuration is believed first. */
+    Map<NodeId, String> masterNames() {
+        SentinelReports sentinels = snapshot.sentinels();
+        Map<NodeId, String> names = new HashMap<>();
+        Stream.concat(
+                        sentinels.masterNames().stream()
+                                .flatMap(name -> sentinels.leading(name).stream())
+                                .map(SentinelReports.Opinion::master),
+                        sentinels.all().stream().flatMap(sentinel -> sentinel.masters().stream()))
+                .forEach(master ->
+                        master.servers().forEach(server -> names.putIfAbsent(AddressId.of(server), master.name())));
+        if (!names.isEmpty()) {
+            // Sentinels learn of a new replica seconds later, and never of the replica of a replica
+            snapshot.topology()
+                    .nodes()
+                    .forEach(node -> names.computeIfAbsent(
+                            node.id(), unlisted -> names.get(snapshot.topology().topMaster(unlisted))));
         }
-        ShardNumbering numbers = ShardNumbering.EMPTY.next(snapshot.topology());
-        return snapshot.hosts().stream()
-                .sorted(Comparator.comparingInt(host -> host.nodes().stream()
-                        .filter(masters::contains)
-                        .mapToInt(numbers::of)
-                        .min()
-                        .orElse(Integer.MAX_VALUE)))
-                .map(host -> host.host().address())
+        return names;
+    }
+
+    /** Returns a copy in which the Sentinels watch only the master of this name. */
+    Moment only(String master) {
+        Map<NodeId, String> names = masterNames();
+        ClusterTopology servers = snapshot.topology()
+                .with(snapshot.topology().nodes().stream()
+                        .filter(node -> master.equals(names.get(node.id())))
+                        .toList());
+        List<SentinelReports.SentinelReport> sentinels = snapshot.sentinels().all().stream()
+                .map(sentinel -> sentinel.with(sentinel.master(master).stream().toList()))
                 .toList();
+        List<HostStatus> hosts = snapshot.hosts().stream()
+                .filter(host -> isLab
+                        || host.nodes().stream()
+                                .anyMatch(node -> servers.node(node).isPresent())
+                        || sentinels.stream().anyMatch(sentinel -> host.has(sentinel.address())))
+                .toList();
+        DeploymentSnapshot part = snapshot.with(servers)
+                .withHosts(hosts)
+                .with(new SentinelReports(sentinels, snapshot.sentinels().trials()));
+        return new Moment(
+                part,
+                nowMicros,
+                events,
+                faults,
+                shards,
+                fedReplicas,
+                memoryLimits,
+                isLab,
+                findings,
+                nodeTimeoutMillis,
+                moving,
+                key);
     }
 
     static Set<NodeId> serving(DeploymentSnapshot snapshot) {
@@ -142,13 +192,14 @@ public record Moment(
     /**
      * Returns a copy with data from checks and operations.
      *
-     * @param hosts replaces {@link #hostOrder}, because a timeline drops its oldest part after a while
+     * @param limits replaces {@link #memoryLimits}
      * @param timeoutMillis the node timeout; empty keeps the current value
      */
-    public Moment with(List<String> hosts, List<Finding> found, OptionalLong timeoutMillis, List<SlotMove> moves) {
+    public Moment with(
+            Map<NodeId, Long> limits, List<Finding> found, OptionalLong timeoutMillis, List<SlotMove> moves) {
         OptionalLong timeout = timeoutMillis.isPresent() ? timeoutMillis : nodeTimeoutMillis;
         return new Moment(
-                snapshot, nowMicros, events, faults, shards, fedReplicas, hosts, isLab, found, timeout, moves, key);
+                snapshot, nowMicros, events, faults, shards, fedReplicas, limits, isLab, found, timeout, moves, key);
     }
 
     /** The first slot that each master has in MIGRATING state. Empty while an operation reports its own moves in {@link #moving}. */

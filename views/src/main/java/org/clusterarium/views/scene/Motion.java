@@ -59,7 +59,7 @@ public final class Motion {
         this.scene = scene;
         this.nowMicros = nowMicros;
         for (Actor actor : scene.actors()) {
-            if (actor.timer().isPresent() && scene.layout().isFullSize(actor.id())) {
+            if (actor.timer().isPresent()) {
                 scene.layout()
                         .spot(actor.id())
                         .ifPresent(spot -> addTimerRing(
@@ -163,7 +163,11 @@ public final class Motion {
                             % 1;
                     Section at = band.at(band.top() + progress * (band.bottom() - band.top() - DOT_REACH));
                     sprites.add(new Sprite(
-                            List.of(move.source(), move.target(), i), Box.around(at.middle(), at.y(), 12, 12), key));
+                            List.of(move.source(), move.target(), i),
+                            band.isSideways()
+                                    ? Box.around(at.y(), at.middle(), 12, 12)
+                                    : Box.around(at.middle(), at.y(), 12, 12),
+                            key));
                 }
             });
         }

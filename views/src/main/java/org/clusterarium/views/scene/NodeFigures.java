@@ -22,10 +22,10 @@ final class NodeFigures {
     private static final double MIN_RING_NAME_RADIUS = 14;
 
     private final SceneWords words;
-    private final boolean isByShard;
+    private final boolean isInRow;
 
     NodeFigures(SceneWords words, Layout.Grouping grouping) {
-        isByShard = grouping == Layout.Grouping.SHARDS;
+        isInRow = grouping == Layout.Grouping.ROWS;
         this.words = words;
     }
 
@@ -49,14 +49,25 @@ final class NodeFigures {
             figures.add(shape(actor, spot, around, Style.line(Ink.of(Token.DANGER), Math.min(4, around))));
         } else if (actor.isTroubled()
                 && !actor.isDown()
-                && (spot.caption().width() < Columns.MIN_CAPTION_WIDTH || viewer.isPresent())) {
+                && (isInRow || spot.caption().width() < Columns.MIN_CAPTION_WIDTH || viewer.isPresent())) {
             // without room for a caption, this outline is the only sign of the problem
             Token ink =
                     actor.note().isTrouble() ? actor.note().ink() : actor.role().ink();
             figures.add(shape(actor, spot, around, Style.line(Ink.of(ink), Math.min(2.5, around))));
         }
-        name(actor, spot).ifPresent(figures::add);
+        if (!isInRow) {
+            name(actor, spot).ifPresent(figures::add);
+        }
         return figures;
+    }
+
+    /** Dashes around a node. */
+    static Figure dashes(Actor actor, Spot spot, Token ink) {
+        return shape(
+                actor,
+                spot,
+                Math.min(6, spot.radius() / 3),
+                Style.line(Ink.of(ink), 1.5).dashed(3));
     }
 
     private static double ringWidth(Spot spot) {
@@ -73,7 +84,7 @@ final class NodeFigures {
 
     private static Style style(Actor actor, Spot spot) {
         if (actor.isDown()) {
-            // in a small cell, dashes alone are too faint
+            // around a small node, dashes alone are too faint
             Ink inside = spot.radius() < MIN_DASHED_RADIUS ? new Ink(Token.DANGER, 0.55) : Ink.of(Token.BACKGROUND);
             return Style.line(Ink.of(Token.DANGER), Math.min(2, spot.radius() / 5))
                     .dashed(Math.min(5, spot.radius() / 3))
@@ -95,8 +106,7 @@ final class NodeFigures {
         boolean isRing = actor.kind() == Actor.Kind.REPLICA;
         Box room =
                 Box.around(spot.x(), spot.y(), (isSmall && !isRing ? 1.9 : 1.55) * spot.radius(), 1.55 * spot.radius());
-        // so many nodes stand in a column for each shard, which tells the letters of a replica's name
-        String mark = isSmall && isRing && isByShard ? actor.mark().replaceFirst("^[A-Z]+(?=[0-9])", "") : actor.mark();
+        String mark = words.mark(actor);
         return LARGEST_FIRST.stream()
                 .filter(face -> face != Face.LARGE || spot.radius() >= MIN_LARGE_RADIUS)
                 .flatMap(face -> words.fit(Phrase.of(ink, mark), face, room, 0.5).stream())
@@ -105,9 +115,11 @@ final class NodeFigures {
 
     /** Prefixes the phrase with the node's name if the name does not fit inside the node's shape. */
     Phrase withNameIfNeeded(Phrase phrase, Actor actor, Spot spot) {
-        return name(actor, spot).isPresent()
-                ? phrase
-                : Phrase.of(phrase.ink(), actor.mark() + " " + phrase.wordings().getFirst(), actor.mark());
+        if (name(actor, spot).isPresent()) {
+            return phrase;
+        }
+        String mark = words.mark(actor);
+        return Phrase.of(phrase.ink(), actor.name() + " " + phrase.text(), mark + " " + phrase.text(), mark);
     }
 
     /** The two caption lines of a node, as far as they fit. If there is room for only one, a problem has priority. */

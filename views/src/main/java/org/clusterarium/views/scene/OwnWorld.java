@@ -104,7 +104,7 @@ final class OwnWorld {
                 LastingFaults.NONE,
                 truth.shards(),
                 Set.of(),
-                truth.hostOrder(),
+                truth.memoryLimits(),
                 truth.isLab(),
                 List.of(),
                 truth.nodeTimeoutMillis(),

@@ -63,7 +63,7 @@ final class ReplicationFlow {
             LiveScene scene, NodeId replica, Curve arrow, double progress, boolean isFull, Token colour) {
         String text = scene.words().text(isFull ? "sync.full" : "sync.partial");
         double letters = Math.ceil(TextWidths.of(text, Face.BOLD));
-        Box shape = Box.around(0, 0, letters + 16, isFull ? 38 : 22);
+        Box shape = Box.around(0, 0, letters + 16, isFull && scene.rows().isEmpty() ? 38 : 22);
         Style style = isFull
                 ? Style.filled(Ink.of(colour))
                 : Style.line(Ink.of(colour), 1.5).on(Ink.of(Token.SURFACE));

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
@@ -29,13 +30,19 @@ public final class Ribbons {
 
     private static final double LANE_WIDTH = 16;
 
+    /** The width of a ribbon below the title of its row. */
+    private static final double ROW_WIDTH = 19;
+
     /** The ribbon from one range to the master that claims it. */
     public record Ribbon(NodeId master, SlotRange range, Band band) {}
 
     private final SlotBar bar;
     private final Layout layout;
+    private final double columnsLeft;
 
-    Ribbons(SlotBar bar, Layout layout) {
+    /** @param columnsLeft beside an upright bar, where the columns of the nodes begin */
+    Ribbons(SlotBar bar, Layout layout, double columnsLeft) {
+        this.columnsLeft = columnsLeft;
         this.bar = bar;
         this.layout = layout;
     }
@@ -45,14 +52,19 @@ public final class Ribbons {
         List<Ribbon> ribbons = new ArrayList<>();
         for (Actor actor : actors) {
             Spot spot = layout.byId().get(actor.id());
-            if (spot != null && layout.isFullSize(actor.id())) {
+            if (spot != null) {
                 List<SlotRange> ranges = largestFirst(actor.slots());
                 boolean showsAll = ranges.size() <= MAX_RANGES_EACH
                         || focus.hoveredOrSelected().equals(Optional.of(actor.id()));
-                ranges.stream()
-                        .limit(showsAll ? MAX_RIBBONS : 1)
-                        .forEach(range ->
-                                ribbons.add(new Ribbon(actor.id(), range, new Band(path(range, spot), style(actor)))));
+                for (SlotRange range : ranges.subList(0, Math.min(ranges.size(), showsAll ? MAX_RIBBONS : 1))) {
+                    List<Section> path = path(range, spot);
+                    // in a row, the ribbons of a master join before its title
+                    boolean joins = bar.isUpright() && !range.equals(ranges.getFirst());
+                    ribbons.add(new Ribbon(
+                            actor.id(),
+                            range,
+                            new Band(joins ? path.subList(0, 2) : path, style(actor), bar.isUpright())));
+                }
             }
         }
         return ribbons;
@@ -80,18 +92,39 @@ public final class Ribbons {
         return new Ribbon(
                 ribbon.master(),
                 ribbon.range(),
-                new Band(sections, ribbon.band().style()));
+                new Band(sections, ribbon.band().style(), bar.isUpright()));
     }
 
     /** The dashed ribbon from the largest range of slots that will go to a master. */
     Optional<Band> planned(SlotSet slots, Spot target, Token colour) {
         Style style = Style.line(Ink.of(Token.TEXT), 1.4).dashed(4).on(new Ink(colour, 0.2));
-        return largestFirst(slots).stream().findFirst().map(range -> new Band(path(range, target), style));
+        return largestFirst(slots).stream()
+                .findFirst()
+                .map(range -> new Band(path(range, target), style, bar.isUpright()));
+    }
+
+    /** A ribbon's path to a master in a row. It passes the nodes at the master's left along the upper edge of the row. */
+    private List<Section> sideways(Box part, Spot to) {
+        DoubleUnaryOperator upTo = x -> Math.max(part.right(), Math.min(x, to.x()));
+        boolean passes = to.laneTop() < to.y();
+        double lane = passes ? 3 : to.radius() * 1.3;
+        return List.of(
+                new Section(part.top(), part.bottom(), part.right()),
+                Section.around(to.y(), ROW_WIDTH, upTo.applyAsDouble(part.right() + Rows.FAN)),
+                Section.around(
+                        to.y(), ROW_WIDTH, upTo.applyAsDouble(Math.max(part.right() + Rows.FAN, columnsLeft - 10))),
+                Section.around(to.laneTop(), lane, upTo.applyAsDouble(columnsLeft + 10)),
+                Section.around(
+                        to.laneTop(), lane, upTo.applyAsDouble(Math.max(columnsLeft + 10, to.x() - 2.5 * to.radius()))),
+                Section.around(to.y(), to.radius(), upTo.applyAsDouble(to.x())));
     }
 
     /** A ribbon's path: always four sections, so that one path can morph into another. It passes the nodes in higher rows on the side without captions. */
     private List<Section> path(SlotRange range, Spot to) {
         Box part = bar.part(range, 1.5);
+        if (bar.isUpright()) {
+            return sideways(part, to);
+        }
         Section start = new Section(part.left(), part.right(), part.bottom());
         double width = Math.min(to.radius() * 1.5, Math.max(LANE_WIDTH / 2, part.width()));
         Section end = Section.around(to.x(), width, Math.max(start.y(), to.y() - to.radius() * 0.5));

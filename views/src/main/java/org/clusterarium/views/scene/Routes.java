@@ -14,6 +14,7 @@ final class Routes {
 
     private static final int STEPS = 40;
     private static final double CLEARANCE = 7;
+    private static final double MIN_ARROW = 14;
     /** The two directions of a link pass each other at twice this distance. */
     private static final double LANE = 4;
     /** The cost of each sample point that lies on a node or outside the area. A point on a label costs 4. */
@@ -31,9 +32,46 @@ final class Routes {
         this.area = area;
     }
 
-    /** The replication arrow, from the edge of a master to the edge of its replica. */
-    Curve arrow(Spot master, Spot replica) {
-        return best(master, replica, labelAreas).between(master.radius() + CLEARANCE, replica.radius() + CLEARANCE);
+    /** An arrow from the edge of one node to the edge of another. */
+    Curve arrow(Spot from, Spot to) {
+        return best(from, to, labelAreas).between(from.radius() + CLEARANCE, to.radius() + CLEARANCE);
+    }
+
+    /** The arrow from a master to its replica. In a row it is straight between neighbours, and otherwise passes below the texts. */
+    Curve replication(Spot master, Spot replica) {
+        if (layout.grouping() != Layout.Grouping.ROWS) {
+            return arrow(master, replica);
+        }
+        double reach = master.radius() + 3;
+        if (master.y() != replica.y()) {
+            double x = master.x() - reach;
+            boolean isBelow = Math.abs(master.x() - replica.x()) < reach;
+            return isBelow
+                    ? new Curve(x + 2, master.y(), x - 14, (master.y() + replica.y()) / 2, x + 2, replica.y())
+                    : arrow(master, replica);
+        }
+        Spot left = master.x() < replica.x() ? master : replica;
+        Spot right = master.x() < replica.x() ? replica : master;
+        double from = labelAreas.stream()
+                        .filter(label -> label.overlap(left.caption()) > 0)
+                        .mapToDouble(Box::right)
+                        .max()
+                        .orElse(left.x() + reach)
+                + 6;
+        boolean isFree = right.x() - reach - from >= MIN_ARROW
+                && layout.spots().stream()
+                        .noneMatch(other -> other.y() == left.y() && other.x() > left.x() && other.x() < right.x());
+        double low = left.caption().bottom() + 1;
+        Curve rightwards = isFree
+                ? Curve.bowed(from, left.y(), right.x() - reach, left.y(), 0)
+                : new Curve(
+                        left.x() + reach * 0.7,
+                        low,
+                        (left.x() + right.x()) / 2,
+                        low + 2.4 * (left.radius() - 6),
+                        right.x() - reach * 0.7,
+                        low);
+        return left.equals(master) ? rightwards : rightwards.reversed();
     }
 
     /** The curve along which messages travel from one node to another. */
@@ -48,9 +86,14 @@ final class Routes {
 
     private Curve best(Spot from, Spot to, List<Box> avoided) {
         Curve best = Curve.bowed(from.x(), from.y(), to.x(), to.y(), 0);
-        if (layout.grouping() == Layout.Grouping.CELLS
-                && !(layout.isFullSize(from.id()) && layout.isFullSize(to.id()))) {
-            return best;
+        if (layout.grouping() == Layout.Grouping.ROWS) {
+            // no curve avoids the nodes of so many rows; a bent one at least leaves their column
+            return Curve.bowed(
+                    from.x(),
+                    from.y(),
+                    to.x(),
+                    to.y(),
+                    Math.min(36, Math.hypot(to.x() - from.x(), to.y() - from.y()) / 6));
         }
         double minCost = Double.MAX_VALUE;
         for (int i = 0; i < BENDS.length && minCost > 0; i++) {

@@ -23,6 +23,7 @@ public final class SceneSvg {
     public static String of(LiveScene scene) {
         SceneSvg painter = new SceneSvg();
         scene.figures().forEach(painter::paint);
+        scene.gauges().forEach(painter::paint);
         scene.labels().forEach(label -> scene.backing(label).ifPresent(painter::paint));
         painter.svg
                 .append("<g paint-order=\"stroke\" stroke-linejoin=\"round\" stroke-width=\"3\" stroke-opacity=\".75\"")
@@ -118,12 +119,14 @@ public final class SceneSvg {
     }
 
     private void band(Band band) {
+        svg.append(band.isSideways() ? "<g transform=\"matrix(0 1 1 0 0 0)\">" : "");
         String down = side(band.sections(), Section::left);
         String up = side(band.sections().reversed(), Section::right);
         path("M" + down + "L" + up + "Z", Style.filled(band.style().fill()));
         if (band.style().stroke().opacity() > 0) {
             path("M" + down + "M" + up, band.style().on(Ink.NONE));
         }
+        svg.append(band.isSideways() ? "</g>" : "");
     }
 
     /** The path data of one side of a band. Its cubic curves match {@link Band#ease} exactly. */

@@ -90,10 +90,9 @@ final class SentinelActors {
         return moment.snapshot().sentinels().all().stream().map(this::actor).toList();
     }
 
-    /** The Sentinels that a plan adds on known hosts. */
+    /** The Sentinels that a plan adds. */
     List<Actor> newcomers(Plan plan) {
         return words.names().newSentinels(plan).stream()
-                .filter(address -> moment.snapshot().hostAt(address).isPresent())
                 .map(address -> new Actor(
                         AddressId.of(address),
                         words.names().after(plan).ofAddress(address),
@@ -205,6 +204,12 @@ final class SentinelActors {
                         state == DownState.ODOWN ? Token.DANGER : Token.WARN, "note.holds." + state, nameOf(master));
             }
         }
+        Optional<MasterReport> outdated = sentinel.masters().stream()
+                .filter(master -> sentinel.masters().size() > 1 && isOutdated(master))
+                .findFirst();
+        if (outdated.isPresent()) {
+            return words.phrase(Token.DANGER, "note.names", nameOf(outdated.get()));
+        }
         return sentinel.masters().size() == 1
                 ? words.phrase(
                         misleadsClients(sentinel.masters().getFirst()) ? Token.DANGER : Token.MUTED,
@@ -214,6 +219,16 @@ final class SentinelActors {
                         sentinel.masters().isEmpty() ? Token.WARN : Token.MUTED,
                         "note.watches",
                         sentinel.masters().size());
+    }
+
+    /** Whether the Sentinel with the newest configuration names another server. */
+    private boolean isOutdated(MasterReport named) {
+        return moment.snapshot()
+                .sentinels()
+                .leading(named.name())
+                .filter(newest -> !AddressId.of(newest.master().instance().address())
+                        .equals(AddressId.of(named.instance().address())))
+                .isPresent();
     }
 
     /** Whether a Sentinel names a replica, one of two masters, or an address without a server. */

@@ -30,6 +30,7 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.views.scene.Actor.Phrase;
 import org.clusterarium.views.theme.Token;
+import org.clusterarium.views.words.Quantities;
 
 /** Builds each server's {@link Actor}: its role, and a note with the most important fact about it right now. */
 final class ServerActors {
@@ -41,13 +42,15 @@ final class ServerActors {
     private final RecentEvents events;
     private final SceneWords words;
     private final RivalOwners rivals;
+    private final Loads loads;
     private final Map<NodeId, Refusal> refusals;
     private final Map<NodeId, Integer> plannedSlotGain = new HashMap<>();
     private final Map<NodeId, Integer> movingSlotGain = new HashMap<>();
     private final Map<NodeId, Phrase> findingNotes = new HashMap<>();
     private boolean showsStopwatch;
 
-    ServerActors(Moment moment, Focus focus, RecentEvents events, SceneWords words) {
+    ServerActors(Moment moment, Focus focus, RecentEvents events, SceneWords words, Loads loads) {
+        this.loads = loads;
         this.moment = moment;
         this.events = events;
         this.words = words;
@@ -99,12 +102,9 @@ final class ServerActors {
                 .toList();
     }
 
-    /** The servers that a plan adds on known hosts, in the role that they will have. */
+    /** The servers that a plan adds, in the role that they will have. */
     List<Actor> newcomers(Plan plan) {
-        return plan.newcomers().stream()
-                .filter(node -> snapshot.hostAt(node.address()).isPresent())
-                .map(node -> newcomer(node, plan))
-                .toList();
+        return plan.newcomers().stream().map(node -> newcomer(node, plan)).toList();
     }
 
     private Actor newcomer(Plan.PlannedNode node, Plan plan) {
@@ -319,14 +319,18 @@ final class ServerActors {
             return words.phrase(Token.TEXT, moving < 0 ? "note.sends" : "note.gets", Math.abs(moving));
         } else if (planned != 0) {
             return words.phrase(Token.TEXT, "note.planned", slots, slots + planned);
-        } else if (snapshot.topology().has(Capability.SLOTS)) {
-            return words.phrase(Token.MUTED, "note.slots", slots);
         }
-        return status(node)
-                .filter(NodeStatus::hasFigures)
-                .map(known -> words.phrase(
-                        Token.MUTED, "note.keys", words.quantities().brief(known.keys()), known.keys()))
-                .orElse(Phrase.NONE);
+        return loads.of(node.id())
+                .map(load -> words.phrase(
+                        Token.MUTED,
+                        "note.load",
+                        words.memory(load),
+                        Double.isNaN(load.commands())
+                                ? Quantities.UNKNOWN
+                                : words.quantities().brief(Math.round(load.commands()))))
+                .orElseGet(() -> snapshot.topology().has(Capability.SLOTS)
+                        ? words.phrase(Token.MUTED, "note.slots", slots)
+                        : Phrase.NONE);
     }
 
     private Phrase replicaNote(ClusterNode node) {

@@ -50,6 +50,7 @@ final class CanvasViews {
                 .filter(staged -> !staged.staleness().isBlocking())
                 .map(StagedPlan::plan));
         model.setChecks(window.health()::findings, window.health()::nodeTimeoutMillis);
+        model.setMemoryLimits(window.health()::maxMemoryBytes);
         topology = new TopologyView(model, language);
 
         SlotMapViewModel slots = new SlotMapViewModel(window.moment(), window.selection());

@@ -1,5 +1,6 @@
 package org.clusterarium.views.topology;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -56,8 +57,8 @@ final class FigurePainter {
         graphics.restore();
     }
 
-    /** Paints a text around the origin, with a rim that keeps lines away from its letters. */
-    void paintLabel(GraphicsContext graphics, Figure.Text label, Optional<Rect> backing) {
+    /** Paints a text around the origin, with a rim that keeps lines away from its letters if it has one. */
+    void paintLabel(GraphicsContext graphics, Figure.Text label, Optional<Rect> backing, boolean hasRim) {
         graphics.scale(palette.zoom(), palette.zoom());
         backing.ifPresent(it -> paint(
                 graphics,
@@ -72,10 +73,12 @@ final class FigurePainter {
         graphics.setTextAlign(TextAlignment.CENTER);
         graphics.setTextBaseline(VPos.CENTER);
         graphics.setFont(font(label.face()));
-        graphics.setStroke(palette.color(Token.RACK, 0.75));
-        graphics.setLineWidth(3);
-        graphics.setLineJoin(StrokeLineJoin.ROUND);
-        graphics.strokeText(label.text(), 0, 0);
+        if (hasRim) {
+            graphics.setStroke(palette.color(Token.RACK, 0.75));
+            graphics.setLineWidth(3);
+            graphics.setLineJoin(StrokeLineJoin.ROUND);
+            graphics.strokeText(label.text(), 0, 0);
+        }
         graphics.setFill(colour(label.ink()));
         graphics.fillText(label.text(), 0, 0);
     }
@@ -163,18 +166,36 @@ final class FigurePainter {
                 () -> graphics.strokeLine(curve.fromX(), curve.fromY(), curve.toX(), curve.toY()));
     }
 
-    private void band(GraphicsContext graphics, Band band) {
-        int count = 2 + (int) ((band.bottom() - band.top()) / BAND_STEP);
-        // down the left side, and up the right one
-        double[] xs = new double[2 * count];
-        double[] ys = new double[2 * count];
-        for (int i = 0; i < count; i++) {
-            Section section = band.at(band.top() + (band.bottom() - band.top()) * i / (count - 1));
-            xs[i] = section.left();
-            xs[2 * count - 1 - i] = section.right();
-            ys[i] = section.y();
-            ys[2 * count - 1 - i] = section.y();
+    /** The sections of a band, with enough others between them where it bends. */
+    private static List<Section> steps(Band band) {
+        List<Section> steps = new ArrayList<>();
+        for (Section to : band.sections()) {
+            Section from = steps.isEmpty() ? to : steps.getLast();
+            int count = from.left() == to.left() && from.right() == to.right()
+                    ? 0
+                    : (int) ((to.y() - from.y()) / BAND_STEP);
+            for (int i = 1; i < count; i++) {
+                steps.add(band.at(from.y() + (to.y() - from.y()) * i / count));
+            }
+            steps.add(to);
         }
+        return steps;
+    }
+
+    private void band(GraphicsContext graphics, Band band) {
+        List<Section> steps = steps(band);
+        int count = steps.size();
+        // down the left side, and up the right one
+        double[] across = new double[2 * count];
+        double[] along = new double[2 * count];
+        for (int i = 0; i < count; i++) {
+            across[i] = steps.get(i).left();
+            across[2 * count - 1 - i] = steps.get(i).right();
+            along[i] = steps.get(i).y();
+            along[2 * count - 1 - i] = steps.get(i).y();
+        }
+        double[] xs = band.isSideways() ? along : across;
+        double[] ys = band.isSideways() ? across : along;
         draw(graphics, band.style(), () -> graphics.fillPolygon(xs, ys, 2 * count), () -> {
             graphics.strokePolyline(xs, ys, count);
             graphics.strokePolyline(

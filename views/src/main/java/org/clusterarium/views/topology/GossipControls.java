@@ -57,7 +57,7 @@ final class GossipControls extends HBox {
         ring.setSelected(now.isRing());
         seenBy.setText(
                 now.seenBy().map(name -> messages.get("seenBy.node", name)).orElseGet(() -> messages.get("seenBy")));
-        boolean fits = scene.actors().size() <= Layout.MAX_FULL_SIZE;
+        boolean fits = scene.actors().size() <= Layout.MAX_RING;
         Parts.show(ring, now.isRing() || fits && !viewers.isEmpty());
         Parts.show(follow, now.isRing() || !now.news().equals(Follow.LATEST));
         Parts.show(seenBy, now.seenBy().isPresent() || fits && !viewers.isEmpty());

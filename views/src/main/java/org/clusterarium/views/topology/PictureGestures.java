@@ -47,8 +47,11 @@ public final class PictureGestures {
     private Phase phase = Phase.NONE;
     private double fromX;
     private double fromY;
-    private double lastAlongX;
-    private double lastAlongY;
+
+    /** Where the pointer last moved along the bar: its position on the bar, and its distance from it. */
+    private double lastAlong;
+
+    private double lastBeyond;
 
     /** The fixed end of the range being selected; negative if the press was not on a slot. */
     private int anchorSlot;
@@ -67,25 +70,25 @@ public final class PictureGestures {
     public void press(LiveScene scene, double x, double y, boolean adds) {
         fromX = x;
         fromY = y;
-        lastAlongX = x;
-        lastAlongY = y;
+        lastAlong = along(scene, x, y);
+        lastBeyond = beyond(scene, x, y);
         phase = Phase.PRESSED;
         rangeBeforeTurn = hand.selected();
         anchorSlot = scene.slotAt(x, y);
         previousSelection = adds ? hand.selected() : SlotSet.EMPTY;
         if (anchorSlot >= 0) {
-            scene.bar().ifPresent(bar -> takeHandle(bar, x));
+            scene.bar().ifPresent(bar -> takeHandle(bar, lastAlong));
         }
         beganOnSelection = !adds && phase == Phase.PRESSED && anchorSlot >= 0 && rangeBeforeTurn.contains(anchorSlot);
     }
 
     /** If the press is on an end of a selected range, starts to resize that range. Its other end stays fixed. */
-    private void takeHandle(SlotBar bar, double x) {
+    private void takeHandle(SlotBar bar, double along) {
         for (SlotRange range : hand.selected().ranges()) {
-            double left = bar.x(range.first());
-            double right = bar.x(range.last() + 1);
-            boolean isLeft = Math.abs(left - x) <= HANDLE_REACH;
-            if (right - left > 3 * HANDLE_REACH && (isLeft || Math.abs(right - x) <= HANDLE_REACH)) {
+            double left = bar.position(range.first());
+            double right = bar.position(range.last() + 1);
+            boolean isLeft = Math.abs(left - along) <= HANDLE_REACH;
+            if (right - left > 3 * HANDLE_REACH && (isLeft || Math.abs(right - along) <= HANDLE_REACH)) {
                 anchorSlot = isLeft ? range.last() : range.first();
                 previousSelection = hand.selected().minus(SlotSet.of(range));
                 phase = Phase.SELECTS;
@@ -95,17 +98,18 @@ public final class PictureGestures {
 
     /** The pointer has moved with its button down. */
     public void move(LiveScene scene, double x, double y) {
-        boolean isBelowBar =
-                scene.bar().filter(bar -> y <= bar.box().bottom() + BELOW_BAR).isEmpty();
+        double along = along(scene, x, y);
+        double beyond = beyond(scene, x, y);
+        boolean isBelowBar = beyond > BELOW_BAR;
         if (phase == Phase.PRESSED && Math.hypot(x - fromX, y - fromY) >= MIN_DRAG) {
             if (anchorSlot < 0 || isBelowBar) {
                 carry(pickedUp(scene));
-            } else if (Math.abs(x - fromX) >= MIN_ALONG && isAlong(x, y)) {
+            } else if (Math.abs(along - lastAlong) >= MIN_ALONG && isAlong(along, beyond)) {
                 phase = Phase.SELECTS;
             }
         }
         if (phase == Phase.SELECTS) {
-            select(scene.bar().map(bar -> bar.slotAt(x)).orElse(anchorSlot), x, y, isBelowBar);
+            select(scene.bar().map(bar -> bar.slotAt(along)).orElse(anchorSlot), along, beyond, isBelowBar);
         }
         if (phase == Phase.CARRIES) {
             hand.over(scene.targetAt(x, y));
@@ -113,12 +117,12 @@ public final class PictureGestures {
     }
 
     /** Extends the selection. A pointer on its way to a master crosses more of the bar, so the drag carries the range as it was when the pointer turned away. */
-    private void select(int slot, double x, double y, boolean hasLeftBar) {
+    private void select(int slot, double along, double beyond, boolean hasLeftBar) {
         SlotSet slots = previousSelection.plus(
                 SlotSet.of(new SlotRange(Math.min(anchorSlot, slot), Math.max(anchorSlot, slot))));
-        if (!hasLeftBar && !beganOnSelection && isAlong(x, y)) {
-            lastAlongX = x;
-            lastAlongY = y;
+        if (!hasLeftBar && !beganOnSelection && isAlong(along, beyond)) {
+            lastAlong = along;
+            lastBeyond = beyond;
             rangeBeforeTurn = slots;
         }
         hand.select(hasLeftBar ? rangeBeforeTurn : slots);
@@ -127,8 +131,16 @@ public final class PictureGestures {
         }
     }
 
-    private boolean isAlong(double x, double y) {
-        return Math.abs(y - lastAlongY) <= MAX_SLOPE_ALONG * Math.abs(x - lastAlongX);
+    private boolean isAlong(double along, double beyond) {
+        return Math.abs(beyond - lastBeyond) <= MAX_SLOPE_ALONG * Math.abs(along - lastAlong);
+    }
+
+    private static double along(LiveScene scene, double x, double y) {
+        return scene.bar().map(bar -> bar.along(x, y)).orElse(x);
+    }
+
+    private static double beyond(LiveScene scene, double x, double y) {
+        return scene.bar().map(bar -> bar.beyond(x, y)).orElse(Double.MAX_VALUE);
     }
 
     /** The button is up again. The window drops the carried slots or node, also outside the picture. */

@@ -58,7 +58,7 @@ final class PictureHeader extends HBox {
                 grouping,
                 scene.layout().grouping() != Layout.Grouping.RING
                         && nodes > Layout.MAX_BY_HOST
-                        && nodes <= Layout.MAX_FULL_SIZE);
+                        && nodes <= Layout.MAX_RING);
         grouping.setText(messages.get(viewModel.byHost().get() ? "grouping.shard" : "grouping.host"));
         Optional<ClientLine> writes = ClientLine.of(
                 viewModel.moment().snapshot().get(),
@@ -84,7 +84,8 @@ final class PictureHeader extends HBox {
             return List.of("");
         }
         return zoomed.equals(Focus.ALL_SLOTS)
-                ? List.of(messages.get("hint"), messages.get("hint.short"), "")
+                ? List.of(
+                        messages.get(scene.rows().isPresent() ? "hint.short" : "hint"), messages.get("hint.short"), "")
                 : List.of(
                         messages.get("hint.zoomed", Integer.toString(zoomed.first()), Integer.toString(zoomed.last())),
                         "");

@@ -1,5 +1,9 @@
 package org.clusterarium.views.topology;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -12,6 +16,8 @@ import javafx.geometry.Side;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyEvent;
@@ -27,6 +33,8 @@ import org.clusterarium.views.scene.Actor;
 import org.clusterarium.views.scene.Layout;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.RowChoice;
+import org.clusterarium.views.scene.Rows;
 import org.clusterarium.views.scene.SceneNews;
 import org.clusterarium.views.scene.SlotBar;
 import org.clusterarium.views.words.Messages;
@@ -34,6 +42,9 @@ import org.clusterarium.views.words.Messages;
 /** The pointer and the keys on the canvas of the picture: tooltips, selection, zoom and menus. */
 final class PicturePointer {
     private static final double WHEEL_ZOOM = 1.008;
+
+    /** The wheel scrolls the rows by one line for so many pixels. */
+    private static final double WHEEL_LINE = 20;
     /** Extra hit area around messages, which are small and moving; in the pixels of the scene. */
     private static final double MESSAGE_REACH = 6;
 
@@ -47,6 +58,8 @@ final class PicturePointer {
     private Function<NodeId, Optional<ContextMenu>> nodeMenu = id -> Optional.empty();
     private Function<String, Optional<ContextMenu>> hostMenu = name -> Optional.empty();
     private Optional<ContextMenu> openMenu = Optional.empty();
+    private double wheelRest;
+    private boolean holdsScrollBar;
 
     PicturePointer(
             TopologyViewModel viewModel,
@@ -62,7 +75,20 @@ final class PicturePointer {
         canvas.setOnMouseMoved(event -> hover(inScene(event.getX()), inScene(event.getY())));
         canvas.setOnMouseExited(event -> hover(-1, -1));
         canvas.setOnMouseClicked(this::click);
-        canvas.setOnScroll(this::zoom);
+        canvas.setOnScroll(this::wheel);
+        canvas.addEventHandler(
+                MouseEvent.MOUSE_PRESSED,
+                event -> holdsScrollBar = scene.get()
+                        .rows()
+                        .flatMap(Rows::track)
+                        .filter(track -> track.contains(inScene(event.getX()), inScene(event.getY())))
+                        .isPresent());
+        canvas.addEventHandler(
+                MouseEvent.MOUSE_DRAGGED,
+                event -> scene.get()
+                        .rows()
+                        .filter(any -> holdsScrollBar)
+                        .ifPresent(rows -> viewModel.choose(rows.scrolledTo(inScene(event.getY())))));
         canvas.setOnKeyPressed(this::key);
         canvas.setOnContextMenuRequested(this::showMenu);
     }
@@ -111,16 +137,18 @@ final class PicturePointer {
         int slot = shown.slotAt(x, y);
         Optional<NodeId> node = shown.layout().nodeAt(x, y);
         viewModel.hovered().set(node.or(() -> shown.ownerOf(slot)));
-        canvas.setCursor(shown.nodeAt(x, y).isPresent() ? Cursor.OPEN_HAND : Cursor.DEFAULT);
+        canvas.setCursor(
+                shown.choiceAt(x, y).isPresent()
+                        ? Cursor.HAND
+                        : shown.nodeAt(x, y).isPresent() ? Cursor.OPEN_HAND : Cursor.DEFAULT);
         String text = slot >= 0
                 ? messages.get("slot", Integer.toString(slot))
                 : node.flatMap(shown::actor)
                         .map(this::describe)
                         .or(() -> shown.layout()
                                 .groupAt(x, y)
-                                .filter(group -> group.footer().contains(x, y)
-                                        || group.footer().height() == 0)
-                                .flatMap(Layout.Group::host)
+                                .filter(group -> group.footer().contains(x, y))
+                                .map(Layout.Group::host)
                                 .map(host -> Stream.of(
                                                 host.host().name(), host.host().address())
                                         .distinct()
@@ -140,8 +168,7 @@ final class PicturePointer {
         return scene.get()
                 .layout()
                 .groupAt(x, y)
-                .flatMap(Layout.Group::host)
-                .map(host -> host.host().name());
+                .map(group -> group.host().host().name());
     }
 
     private void click(MouseEvent event) {
@@ -151,6 +178,11 @@ final class PicturePointer {
         openMenu.ifPresent(ContextMenu::hide);
         double x = inScene(event.getX());
         double y = inScene(event.getY());
+        Optional<RowChoice> rows = scene.get().choiceAt(x, y);
+        if (rows.isPresent()) {
+            viewModel.choose(rows.get());
+            return;
+        }
         boolean isOnNode =
                 scene.get().layout().nodeAt(x, y).isPresent() && !motion.get().hasLabelAt(x, y);
         if (!isOnNode && showMessage(x, y, event)) {
@@ -209,19 +241,26 @@ final class PicturePointer {
         return description.isPresent();
     }
 
-    private void zoom(ScrollEvent event) {
-        scene.get()
-                .bar()
-                .filter(bar -> event.getDeltaY() != 0
-                        && scene.get()
-                                .layout()
-                                .groupAt(inScene(event.getX()), inScene(event.getY()))
-                                .isEmpty())
-                .ifPresent(bar -> {
-                    SlotBar now = new SlotBar(bar.box(), viewModel.zoomed().get());
-                    viewModel.zoomed().set(now.zoomed(inScene(event.getX()), Math.pow(WHEEL_ZOOM, -event.getDeltaY())));
-                    event.consume();
-                });
+    /** Beside the bar, the wheel zooms it. Over rows, it scrolls them. */
+    private void wheel(ScrollEvent event) {
+        double x = inScene(event.getX());
+        double y = inScene(event.getY());
+        LiveScene shown = scene.get();
+        Optional<SlotBar> zoomed = shown.bar()
+                .filter(bar -> bar.isUpright()
+                        ? bar.beyond(x, y) <= 0
+                        : shown.layout().groupAt(x, y).isEmpty());
+        if (event.getDeltaY() != 0 && zoomed.isPresent()) {
+            SlotBar now = new SlotBar(
+                    zoomed.get().box(), viewModel.zoomed().get(), zoomed.get().isUpright());
+            viewModel.zoomed().set(now.zoomed(now.along(x, y), Math.pow(WHEEL_ZOOM, -event.getDeltaY())));
+            event.consume();
+        } else if (shown.rows().flatMap(Rows::track).isPresent()) {
+            wheelRest -= event.getDeltaY() / WHEEL_LINE;
+            viewModel.scroll((int) wheelRest);
+            wheelRest %= 1;
+            event.consume();
+        }
     }
 
     private void key(KeyEvent event) {
@@ -251,9 +290,43 @@ final class PicturePointer {
                 : scene.get().nodeAt(x, y);
         Optional<Point2D> place = event.isKeyboardTrigger() ? node.flatMap(this::placeOf) : Optional.empty();
         Point2D at = place.orElse(new Point2D(event.getScreenX(), event.getScreenY()));
-        open(node.isPresent() ? nodeMenu.apply(node.get()) : hostAt(x, y).flatMap(hostMenu))
+        open(node.isPresent()
+                        ? nodeMenu.apply(node.get()).map(menu -> extended(menu, node.get()))
+                        : hostAt(x, y).flatMap(hostMenu))
                 .ifPresent(menu -> menu.show(canvas, at.getX(), at.getY()));
         event.consume();
+    }
+
+    /** Adds what rows offer nowhere else: the menu of a host without a box, and for the keyboard the texts that can be clicked. */
+    private ContextMenu extended(ContextMenu menu, NodeId node) {
+        LiveScene shown = scene.get();
+        shown.actor(node)
+                .filter(any -> shown.rows().isPresent())
+                .flatMap(actor -> viewModel.moment().snapshot().get().hostAt(actor.address()))
+                .ifPresent(host -> hostMenu.apply(host.name()).ifPresent(own -> {
+                    List<MenuItem> items = List.copyOf(own.getItems());
+                    own.getItems().clear();
+                    addSubmenu(menu, "menu-host", messages.get("menu.host", host.name()), items);
+                }));
+        Map<String, MenuItem> offers = new LinkedHashMap<>();
+        for (RowChoice.Offer offer : shown.offers()) {
+            MenuItem item = new MenuItem(offer.label());
+            item.setMnemonicParsing(false);
+            item.setOnAction(event -> viewModel.choose(offer.choice()));
+            offers.putIfAbsent(offer.label(), item);
+        }
+        addSubmenu(menu, "menu-rows", messages.get("menu.rows"), offers.values());
+        return menu;
+    }
+
+    private static void addSubmenu(ContextMenu menu, String id, String text, Collection<MenuItem> items) {
+        if (!items.isEmpty()) {
+            Menu submenu = new Menu(text);
+            submenu.setId(id);
+            submenu.setMnemonicParsing(false);
+            submenu.getItems().setAll(items);
+            menu.getItems().add(submenu);
+        }
     }
 
     /** Opens the menu of a host below its button. */

@@ -74,11 +74,24 @@ final class SceneCanvas {
 
     private void showLabels(LiveScene scene) {
         labels.begin();
+        for (Figure.Rect gauge : scene.gauges()) {
+            Box box = gauge.box();
+            List<Figure> centred = List.of(
+                    new Figure.Rect(Box.around(0, 0, box.width(), box.height()), gauge.corner(), gauge.style()));
+            show(labels, List.of(box.left(), box.top()), box, centred, graphics -> painter.paint(graphics, centred));
+        }
+        // a rim costs more than its letters, and rows have a hundred labels that no line crosses
+        boolean hasRim = scene.rows().isEmpty();
         for (Figure.Text text : scene.labels()) {
             Box box = text.box();
             Box rimmed = Box.around(box.middleX(), box.middleY(), box.width() + 2 * RIM, box.height() + 2 * RIM);
             Optional<Figure.Rect> backing = scene.backing(text);
-            show(labels, box, rimmed, List.of(text, backing), graphics -> painter.paintLabel(graphics, text, backing));
+            show(
+                    labels,
+                    box,
+                    rimmed,
+                    List.of(text, backing, hasRim),
+                    graphics -> painter.paintLabel(graphics, text, backing, hasRim));
         }
         labels.end();
     }

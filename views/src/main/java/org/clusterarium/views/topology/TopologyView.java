@@ -210,9 +210,7 @@ public final class TopologyView extends VBox implements FrameView {
 
     /** Where a slot is in the bar now, on the screen; empty without a bar. */
     public Optional<Point2D> placeOf(int slot) {
-        return scene.bar()
-                .map(bar -> pointer.onScreen(
-                        (bar.x(slot) + bar.x(slot + 1)) / 2, bar.box().middleY()));
+        return scene.bar().map(bar -> placeOf(bar.part(slot)));
     }
 
     /** Where the middle of a part of the scene is on the screen. */

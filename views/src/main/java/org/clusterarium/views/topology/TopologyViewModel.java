@@ -1,14 +1,15 @@
 package org.clusterarium.views.topology;
 
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -37,6 +38,7 @@ import org.clusterarium.views.scene.MessageSource;
 import org.clusterarium.views.scene.Moment;
 import org.clusterarium.views.scene.Motion;
 import org.clusterarium.views.scene.Particle;
+import org.clusterarium.views.scene.RowChoice;
 import org.clusterarium.views.scene.Viewport;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +72,9 @@ public final class TopologyViewModel {
     private final LayoutTurn turn = new LayoutTurn();
     private double turned = 1;
 
-    private final Set<String> hostOrder = new LinkedHashSet<>();
+    private ToLongFunction<NodeId> memoryLimit = node -> 0;
+    private RowChoice rows = RowChoice.DEFAULT;
+    private Optional<NodeId> revealed = Optional.empty();
 
     private @Nullable CachedScene cachedScene;
     private DeploymentSnapshot shownSnapshot = DeploymentSnapshot.EMPTY;
@@ -108,7 +112,7 @@ public final class TopologyViewModel {
         return reduceMotion;
     }
 
-    /** Whether 13 to 60 nodes are grouped by host instead of by shard. */
+    /** Whether 13 to 60 nodes are grouped by host instead of in rows. */
     BooleanProperty byHost() {
         return byHost;
     }
@@ -144,6 +148,40 @@ public final class TopologyViewModel {
         nodeTimeout = timeoutMillis;
     }
 
+    /** Sets the source of each node's {@code maxmemory} in bytes, which is 0 without a limit or if it is unknown. */
+    public void setMemoryLimits(ToLongFunction<NodeId> source) {
+        memoryLimit = source;
+    }
+
+    /** Sorts or scrolls the rows, or chooses among the masters of Sentinels. */
+    public void choose(RowChoice choice) {
+        rows = choice;
+    }
+
+    /** Scrolls the rows down by so many lines. */
+    public void scroll(int lines) {
+        // several turns of the wheel can come between two frames
+        Optional.ofNullable(cachedScene)
+                .flatMap(last -> scene(last.viewport()).rows())
+                .ifPresent(shown -> rows = shown.scrolledBy(lines));
+    }
+
+    /** Brings a node into view when it has just been selected, wherever that was done. */
+    private void revealSelection() {
+        Optional<NodeId> selected = selection.node().get();
+        if (cachedScene == null || revealed.equals(selected)) {
+            return;
+        }
+        revealed = selected;
+        LiveScene last = cachedScene.scene();
+        if (selected.isPresent() && last.actor(selected.get()).isEmpty()) {
+            rows = RowChoice.DEFAULT;
+        } else if (rows.revealed().isPresent()) {
+            rows = last.rows().map(shown -> shown.scrolledBy(0)).orElse(rows);
+        }
+        rows = rows.revealing(selected);
+    }
+
     /** Sets the source of the slot readings, which is empty unless the user has selected a heat map. */
     public void setHeat(Supplier<Optional<SlotReadings>> source) {
         heat = source;
@@ -160,9 +198,11 @@ public final class TopologyViewModel {
         if (!watched.equals(moment.deployment().get())) {
             watched = moment.deployment().get();
             news = watched.map(shown -> new NewsHistory(shown.timeline()));
-            hostOrder.clear();
+            revealed = selection.node().get();
+            rows = RowChoice.DEFAULT.revealing(revealed);
             zoomed.set(Focus.ALL_SLOTS);
         }
+        revealSelection();
         Focus focus = new Focus(
                 selection.node().get(),
                 hovered.get(),
@@ -174,6 +214,7 @@ public final class TopologyViewModel {
                 moment.live().get() ? planned.get() : Optional.empty(),
                 waiting.get(),
                 byHost.get(),
+                rows,
                 heat.get(),
                 // these modes stop at a promotion, which would freeze the ribbon at the dead master
                 reduceMotion.get()
@@ -207,7 +248,7 @@ public final class TopologyViewModel {
         if (now < before.nowMicros() || !moment.playing().get() || last.scene().isSwinging()) {
             return true;
         }
-        boolean areMany = last.scene().layout().grouping() == Layout.Grouping.CELLS;
+        boolean areMany = last.scene().actors().size() > Layout.MAX_RING;
         boolean hasNews = last.scene().actors().size() <= Layout.MAX_BY_HOST
                 && moment.timeline()
                         .filter(past ->
@@ -236,12 +277,9 @@ public final class TopologyViewModel {
 
         Moment base =
                 watched.map(shown -> Moment.of(shown, now, moment.shards())).orElse(Moment.NONE);
-        hostOrder.addAll(base.hostOrder());
-        if (!hostOrder.isEmpty()) {
-            // a new host comes last, so that the others keep their places
-            snapshot.hosts().forEach(status -> hostOrder.add(status.host().address()));
-        }
-        return base.with(List.copyOf(hostOrder), findings.get(), nodeTimeout.get(), moves.get());
+        Map<NodeId, Long> limits = new HashMap<>();
+        snapshot.topology().masters().forEach(master -> limits.put(master.id(), memoryLimit.applyAsLong(master.id())));
+        return base.with(limits, findings.get(), nodeTimeout.get(), moves.get());
     }
 
     /**
@@ -290,11 +328,14 @@ public final class TopologyViewModel {
 
     /** Selects the nearest node in a direction from the selected one (dx, dy: -1, 0 or 1), or the first when none is selected. */
     public void moveSelection(int dx, int dy) {
-        Optional.ofNullable(cachedScene).map(last -> last.scene().layout()).ifPresent(layout -> {
+        Optional.ofNullable(cachedScene).map(CachedScene::scene).ifPresent(scene -> {
+            Layout layout = scene.layout();
             Optional<Layout.Spot> current = selection.node().get().flatMap(layout::spot);
-            Optional<NodeId> next = current.isPresent()
-                    ? layout.neighbour(current.get(), dx, dy)
-                    : layout.byId().keySet().stream().findFirst();
+            Optional<NodeId> next = current.isEmpty()
+                    ? layout.byId().keySet().stream().findFirst()
+                    : dy != 0 && scene.rows().isPresent()
+                            ? scene.rows().get().beyond(current.get().id(), dy)
+                            : layout.neighbour(current.get(), dx, dy);
             next.ifPresent(id -> selection.node().set(next));
         });
     }

@@ -32,6 +32,12 @@ public final class OptionWords {
             node.masterId().ifPresent(master -> words.add(texts.get("option.replica", nameOf(master, subject))));
             words.add(lag(node));
         }
+        subject.map(WizardSubject::picture)
+                .filter(any -> node.isMaster())
+                .flatMap(picture -> picture.topology()
+                        .node(node.id())
+                        .flatMap(server -> picture.watching().reports().nameOf(server.address())))
+                .ifPresent(name -> words.add(0, name));
         if (!node.usable()) {
             words.add(0, texts.get("option.down"));
         }

@@ -130,7 +130,7 @@ class PlainPairTest {
                 LastingFaults.NONE,
                 ShardNumbering.EMPTY,
                 Set.of(),
-                List.of(),
+                Map.of(),
                 false,
                 List.of(SPLIT),
                 OptionalLong.empty(),

@@ -3,7 +3,6 @@ package org.clusterarium.views.scene;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.NodeId;
@@ -23,7 +22,7 @@ class ColumnsTest {
                 .snapshotAt(SampleDeployment.START)
                 .hosts()
                 .getFirst();
-        return new Columns.Column(Optional.of(host), sentinels, servers);
+        return new Columns.Column(host, sentinels, servers, 0);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -42,7 +43,7 @@ class HostFiguresTest {
                 LastingFaults.NONE,
                 picture.moment().shards(),
                 Set.of(),
-                List.of(),
+                Map.of(),
                 true,
                 List.of(),
                 OptionalLong.empty(),

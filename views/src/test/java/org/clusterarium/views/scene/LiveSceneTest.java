@@ -71,12 +71,12 @@ class LiveSceneTest {
         LiveScene scene = at(KILL - 1);
         SlotBar bar = scene.bar().orElseThrow();
 
-        assertThat(bar.x(8_192)).isEqualTo(bar.box().middleX());
-        assertThat(Scenes.texts(scene)).contains("0–5460", "5461–10922", "10923–16383", "5,461 slots");
+        assertThat(bar.position(8_192)).isEqualTo(bar.box().middleX());
+        assertThat(Scenes.texts(scene)).contains("0–5460", "5461–10922", "10923–16383");
         assertThat(hatched(scene)).isZero();
         assertThat(scene.ribbons()).hasSize(3).allSatisfy(ribbon -> {
             assertThat(ribbon.band().sections().getFirst().left())
-                    .isCloseTo(bar.x(ribbon.range().first()), Offset.offset(0.01));
+                    .isCloseTo(bar.position(ribbon.range().first()), Offset.offset(0.01));
             assertThat(ribbon.band().sections().getLast().middle())
                     .isCloseTo(
                             scene.layout().spot(ribbon.master()).orElseThrow().x(), Offset.offset(0.01));
@@ -231,7 +231,7 @@ class LiveSceneTest {
                         faults,
                         picture.moment().shards(),
                         Set.of(),
-                        List.of(),
+                        Map.of(),
                         true,
                         List.of(),
                         OptionalLong.empty(),
@@ -296,7 +296,7 @@ class LiveSceneTest {
                 LastingFaults.NONE,
                 picture.moment().shards(),
                 Set.of(),
-                List.of(),
+                Map.of(),
                 true,
                 List.of(),
                 OptionalLong.empty(),
@@ -335,11 +335,11 @@ class LiveSceneTest {
         SlotBar bar = at(KILL - 1).bar().orElseThrow();
         int slot = bar.slotAt(300);
         for (int turn = 0; turn < 40; turn++) {
-            bar = new SlotBar(bar.box(), bar.zoomed(300, 0.7));
+            bar = new SlotBar(bar.box(), bar.zoomed(300, 0.7), false);
         }
         assertThat(bar.shown()).isEqualTo(new SlotRange(slot, slot));
         for (int turn = 0; turn < 40; turn++) {
-            bar = new SlotBar(bar.box(), bar.zoomed(300, 1.4));
+            bar = new SlotBar(bar.box(), bar.zoomed(300, 1.4), false);
         }
         assertThat(bar.shown()).isEqualTo(Focus.ALL_SLOTS);
     }

@@ -44,15 +44,16 @@ class SceneLayoutTest {
                 for (Locale language : List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)) {
                     Viewport viewport = Scenes.viewport(size[0], size[1], language);
                     LiveScene scene = Scenes.at(deployment, at).scene(viewport);
-                    assertThat(scene.layout().byId())
-                            .hasSameSizeAs(deployment.timeline().snapshotAt(at).nodes());
+                    assertThat(scene.actors())
+                            .hasSameSizeAs(
+                                    deployment.timeline().snapshotAt(at).nodes().keySet());
                     assertApart(scene, viewport);
                 }
             }
         }
     }
 
-    private static void assertApart(LiveScene scene, Viewport viewport) {
+    static void assertApart(LiveScene scene, Viewport viewport) {
         List<Box> taken = new ArrayList<>();
         scene.layout()
                 .spots()
@@ -88,14 +89,17 @@ class SceneLayoutTest {
         for (Locale language : List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)) {
             LiveScene scene = Scenes.at(deployment, SampleShapes.START).scene(Scenes.small(language));
             int nodes = scene.actors().size();
-            assertThat(scene.layout().grouping())
-                    .isEqualTo(
-                            nodes <= 12
-                                    ? Layout.Grouping.HOSTS
-                                    : nodes <= 60 ? Layout.Grouping.SHARDS : Layout.Grouping.CELLS);
+            assertThat(scene.layout().grouping()).isEqualTo(nodes <= 12 ? Layout.Grouping.HOSTS : Layout.Grouping.ROWS);
             if (nodes <= 12) {
-                assertThat(scene.labels()).hasSize(2 * nodes);
-                assertThat(scene.actors()).allMatch(actor -> Scenes.texts(scene).contains(actor.mark()));
+                assertThat(scene.layout().spots())
+                        .hasSize(nodes)
+                        .allMatch(spot -> scene.labels().stream()
+                                        .filter(label -> label.box().overlap(spot.caption()) > 1)
+                                        .count()
+                                == 2);
+                assertThat(scene.actors())
+                        .allMatch(actor ->
+                                Scenes.texts(scene).contains(scene.words().mark(actor)));
             }
         }
     }
@@ -109,19 +113,14 @@ class SceneLayoutTest {
         Layout after = Scenes.at(deployment, SampleShapes.END)
                 .scene(Scenes.small(Locale.ENGLISH))
                 .layout();
-        int nodes = before.byId().size();
-
-        assertThat(after.spots().subList(0, nodes)).isEqualTo(before.spots().subList(0, nodes));
-    }
-
-    @Test
-    void amongManyNodesTheTroubledShardIsDrawnInFull() {
-        LiveScene scene = Scenes.at(new SampleShapes(200, 100, 20, true), SampleShapes.END)
-                .scene(Scenes.small(Locale.ENGLISH));
-
-        assertThat(scene.ribbons()).extracting(Ribbons.Ribbon::master).containsExactly(SampleShapes.id(1));
-        assertThat(scene.layout().groups().getLast().members())
-                .containsExactly(SampleShapes.id(1), SampleShapes.id(101));
+        // rows that scroll make room for those in trouble
+        if (before.spots().size()
+                == deployment.timeline().snapshotAt(SampleShapes.START).nodes().size()) {
+            assertThat(after.spots()).isEqualTo(before.spots());
+        }
+        assertThat(after.groups())
+                .map(Layout.Group::box)
+                .isEqualTo(before.groups().stream().map(Layout.Group::box).toList());
     }
 
     @Test
@@ -165,7 +164,7 @@ class SceneLayoutTest {
                 .layout();
 
         assertThat(after.groups())
-                .map(group -> group.host().orElseThrow().host().address())
+                .map(group -> group.host().host().address())
                 .containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
     }
 

@@ -50,7 +50,8 @@ class PictureGesturesTest {
 
     private Point2D slot(int slot) {
         SlotBar bar = scene.bar().orElseThrow();
-        return new Point2D((bar.x(slot) + bar.x(slot + 1)) / 2, bar.box().middleY());
+        return new Point2D(
+                (bar.position(slot) + bar.position(slot + 1)) / 2, bar.box().middleY());
     }
 
     private void drag(Point2D... way) {

@@ -212,6 +212,12 @@ public final class BrowserPage {
         picture().drag().cancel();
     }
 
+    /** Scrolls the rows down by so many lines. Returns whether the picture has rows that scroll. */
+    @JSExport
+    public static boolean scroll(int lines) {
+        return picture().scroll(lines);
+    }
+
     /** Sets how the picture shows the lab, in the lines of a {@link PictureChoice}. */
     @JSExport
     public static void choose(String lines) {

@@ -51,7 +51,7 @@ final class PageGossip {
         json.name("controls").begin('{');
         json.put(
                 "isOffered",
-                !news.viewers().isEmpty() && scene.actors().size() <= Layout.MAX_FULL_SIZE
+                !news.viewers().isEmpty() && scene.actors().size() <= Layout.MAX_RING
                         || !choice.equals(PictureChoice.DEFAULT));
         json.put("isRing", choice.isRing())
                 .put("turned", choice.withRing(!choice.isRing()).text());

@@ -100,7 +100,7 @@ final class PageLab {
                 lab, micros, shards.at(lab.timeline().snapshotAt(micros).timeMicros()));
         return run.transferAt(micros)
                 .map(one -> plain.with(
-                        plain.hostOrder(),
+                        plain.memoryLimits(),
                         plain.findings(),
                         plain.nodeTimeoutMillis(),
                         one.remaining(plain.snapshot())))

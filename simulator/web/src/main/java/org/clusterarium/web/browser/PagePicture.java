@@ -12,6 +12,8 @@ import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.MessageSource;
 import org.clusterarium.views.scene.Moment;
 import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.RowChoice;
+import org.clusterarium.views.scene.Rows;
 import org.clusterarium.views.scene.SceneSvg;
 import org.clusterarium.views.scene.Switch;
 import org.clusterarium.views.scene.Viewport;
@@ -31,6 +33,7 @@ final class PagePicture {
     private final PageDrag drag;
     private final PageGossip gossip = new PageGossip();
     private Optional<Motion> shownMotion = Optional.empty();
+    private RowChoice rows = RowChoice.DEFAULT;
     private List<Object> cacheKey = List.of();
     private Optional<LiveScene> scene = Optional.empty();
 
@@ -50,11 +53,24 @@ final class PagePicture {
 
     /** Takes a click at a point of the latest scene; returns the card of a message there, or else nothing. */
     String click(double x, double y, Locale language) {
+        Optional<RowChoice> chosen = scene.flatMap(shown -> shown.choiceAt(x, y));
+        if (chosen.isPresent()) {
+            rows = chosen.get();
+            return "";
+        }
         MessageCard cards = new MessageCard(Messages.of(ClientLine.class, "Topology", language));
         return shownMotion
                 .flatMap(motion ->
                         gossip.click(scene(), motion, x, y, message -> cards.describe(message, lab.timeline())))
                 .orElse("");
+    }
+
+    /** Scrolls the rows of the latest scene down by so many lines. Returns whether it has rows that scroll. */
+    boolean scroll(int lines) {
+        Optional<Rows> scrolling =
+                scene.flatMap(LiveScene::rows).filter(shown -> shown.track().isPresent());
+        scrolling.ifPresent(shown -> rows = shown.scrolledBy(lines));
+        return scrolling.isPresent();
     }
 
     /** The scene of the last call of {@link #still}. */
@@ -71,8 +87,8 @@ final class PagePicture {
         long now = player.momentMicros();
         boolean changesAlways = isExact || scene.filter(LiveScene::isSwinging).isPresent();
         long tick = changesAlways ? now : now / TICK_MICROS * TICK_MICROS;
-        // only the box of a host has buttons, and a page has no other way to cause a fault
-        Focus focus = gossip.applyTo(Focus.NONE.groupedByHost().withSlots(drag.selected()));
+
+        Focus focus = gossip.applyTo(Focus.NONE.withRows(rows).withSlots(drag.selected()));
         List<Object> key = List.of(
                 viewport,
                 focus,

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -172,7 +173,7 @@ class OneTruthTest {
                 LastingFaults.NONE,
                 ShardNumbering.EMPTY,
                 Set.of(),
-                List.of(),
+                Map.of(),
                 true,
                 List.of(),
                 OptionalLong.empty(),
@@ -334,7 +335,7 @@ class OneTruthTest {
 
     private int flowingKeys(SlotMove move) {
         Moment moment = Moment.of(lab, lab.nowMicros(), ShardNumbering.EMPTY)
-                .with(List.of(), List.of(), OptionalLong.empty(), List.of(move));
+                .with(Map.of(), List.of(), OptionalLong.empty(), List.of(move));
         Motion motion = new Motion(
                 new LiveScene(moment, Focus.NONE, new Viewport(1280, 520, Locale.ENGLISH, false, false)),
                 lab.nowMicros());

@@ -158,7 +158,7 @@ class SentinelSceneTest {
                 LastingFaults.NONE,
                 moment.shards(),
                 Set.of(),
-                List.of(),
+                Map.of(),
                 true,
                 List.of(new SentinelFinding.MasterIsReplica("mymaster", master.id(), other.id())),
                 OptionalLong.empty(),

@@ -1,0 +1,98 @@
+package org.clusterarium.views.scene;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.NodeId;
+
+/** The memory and the commands of each master that serves, as the latest poll has found them. */
+final class Loads {
+    private static final double NEAR_LIMIT = 0.9;
+    private static final double FAR_MORE = 3;
+    private static final long MIN_LARGE_BYTES = 16 << 20;
+    private static final double MIN_BUSY = 100;
+
+    /**
+     * @param limitBytes {@code maxmemory}; 0 without a limit, or if it is unknown
+     * @param commands per second; {@link Double#NaN} if that is unknown
+     */
+    record Load(long bytes, long limitBytes, double commands, boolean memoryStandsOut, boolean commandsStandOut) {
+        boolean standsOut() {
+            return memoryStandsOut || commandsStandOut;
+        }
+    }
+
+    private final Map<NodeId, Load> loads = new HashMap<>();
+    private final long maxBytes;
+    private final double maxCommands;
+
+    Loads(Moment moment) {
+        List<NodeStatus> masters = Moment.serving(moment.snapshot()).stream()
+                .flatMap(master -> Stream.ofNullable(moment.snapshot().nodes().get(master)))
+                .filter(status -> status.reachable() && status.hasFigures())
+                .toList();
+        judge(masters, moment);
+        maxBytes = masters.stream().mapToLong(NodeStatus::usedMemoryBytes).max().orElse(0);
+        maxCommands = masters.stream()
+                .mapToDouble(master -> known(master.opsPerSecond()))
+                .max()
+                .orElse(0);
+    }
+
+    private void judge(List<NodeStatus> masters, Moment moment) {
+        // the masters of Sentinels hold unrelated data
+        boolean areAlike = moment.snapshot().topology().has(Capability.SLOTS);
+        double usualBytes = median(masters, NodeStatus::usedMemoryBytes);
+        double usualCommands = median(masters, master -> known(master.opsPerSecond()));
+        for (NodeStatus master : masters) {
+            long bytes = master.usedMemoryBytes();
+            long limit = moment.memoryLimits().getOrDefault(master.id(), 0L);
+            loads.put(
+                    master.id(),
+                    new Load(
+                            bytes,
+                            limit,
+                            master.opsPerSecond(),
+                            limit > 0 && bytes >= NEAR_LIMIT * limit
+                                    || areAlike && bytes > Math.max(MIN_LARGE_BYTES, FAR_MORE * usualBytes),
+                            areAlike && master.opsPerSecond() > Math.max(MIN_BUSY, FAR_MORE * usualCommands)));
+        }
+    }
+
+    private static double median(List<NodeStatus> masters, ToDoubleFunction<NodeStatus> figure) {
+        List<Double> sorted =
+                masters.stream().map(figure::applyAsDouble).sorted().toList();
+        return sorted.isEmpty() ? 0 : sorted.get((sorted.size() - 1) / 2);
+    }
+
+    private static double known(double commands) {
+        return Double.isNaN(commands) ? 0 : commands;
+    }
+
+    Optional<Load> of(NodeId master) {
+        return Optional.ofNullable(loads.get(master));
+    }
+
+    /** The part of its limit that a master uses; without a limit, its size beside the largest master. */
+    double memoryShare(Load load) {
+        return load.bytes() / (double) Math.max(1, load.limitBytes() > 0 ? load.limitBytes() : maxBytes);
+    }
+
+    /** Its commands beside those of the busiest master. */
+    double commandsShare(Load load) {
+        return known(load.commands()) / Math.max(1, maxCommands);
+    }
+
+    /** The memory limit, if all masters have the same. */
+    Optional<Long> sharedLimitBytes() {
+        Set<Long> limits = loads.values().stream().map(Load::limitBytes).collect(Collectors.toSet());
+        return limits.stream().filter(limit -> limit > 0 && limits.size() == 1).findFirst();
+    }
+}
