@@ -20,6 +20,11 @@ public final class Catalogue {
 
     private static final String WEB_LESSON = "web-lesson.png";
 
+    /** Pictures of real servers, which {@code RowsWindowTest} takes; the README of this module says how. */
+    private static final String SHARDS = "shards.png";
+
+    private static final String GROUPS = "groups.png";
+
     private Catalogue() {}
 
     /** Returns all pictures, in the order in which they are drawn. */
@@ -48,7 +53,8 @@ public final class Catalogue {
     /** The files of the catalogue's pictures, the moving one and those of the web pages included. */
     public static List<String> fileNames() {
         return Stream.concat(
-                        pictures().stream().map(Picture::fileName), Stream.of(Film.FILE_NAME, WEB_PAGE, WEB_LESSON))
+                        pictures().stream().map(Picture::fileName),
+                        Stream.of(Film.FILE_NAME, WEB_PAGE, WEB_LESSON, SHARDS, GROUPS))
                 .toList();
     }
 

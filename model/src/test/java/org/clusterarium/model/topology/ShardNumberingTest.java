@@ -45,6 +45,14 @@ class ShardNumberingTest {
     }
 
     @Test
+    void mastersThatHaveExchangedTheirSlotsKeepTheirNumbersAtTheNextStart() {
+        ClusterTopology exchanged =
+                new ClusterTopology(Shape.CLUSTER, List.of(master(M1, SLOTS3), master(M2, SLOTS1), master(M3, SLOTS2)));
+
+        assertThat(numbers(ShardNumbering.EMPTY.next(exchanged))).startsWith(0, 1, 2);
+    }
+
+    @Test
     void nothingNewIsTheSameNumbering() {
         ShardNumbering numbering = ShardNumbering.EMPTY.next(Sample.healthy());
         assertThat(numbering.next(Sample.healthy())).isSameAs(numbering);

@@ -46,7 +46,7 @@ public final class FleetScene implements Scene {
             lab.inject(
                     new Fault.KillNode(lab.latest().topology().masters().get(1).id()));
             lab.runFor(12 * SECOND);
-            return new PicturedServers(lab);
+            return PicturedLab.of(lab);
         };
     }
 

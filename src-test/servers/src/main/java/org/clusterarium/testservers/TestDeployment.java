@@ -2,6 +2,10 @@ package org.clusterarium.testservers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +48,67 @@ public final class TestDeployment implements AutoCloseable {
     public static TestDeployment clusterOfJavaNodes(int masters, int replicas) {
         // their first answer takes longer, and a handshake must end within the node timeout
         return clusterOf(ServerSetup.javaNode(), masters, replicas, "--cluster-node-timeout", "5000");
+    }
+
+    /** A cluster with one port on many loopback addresses, whose nodes announce the host names of {@link TestNames}. */
+    public static TestDeployment clusterOnHosts(int masters, int replicas) {
+        return new TestDeployment().orClose(cluster -> {
+            int port = FreePorts.next(1);
+            for (int host = 1; host <= masters + replicas; host++) {
+                String ip = TestNames.ip(TestNames.host(host));
+                cluster.servers.add(RedisProcess.startAt(
+                        ip,
+                        port,
+                        "--cluster-enabled",
+                        "yes",
+                        "--cluster-node-timeout",
+                        "5000",
+                        "--bind-source-addr",
+                        ip,
+                        "--cluster-announce-hostname",
+                        TestNames.host(host)));
+            }
+            formCluster(cluster.servers, masters, RedisProcess::address);
+        });
+    }
+
+    /** Sentinels on three loopback addresses that watch a master of each name. Each master has a replica on both other addresses. */
+    public static TestDeployment withSeveralMasters(String... names) {
+        return new TestDeployment().orClose(group -> {
+            int port = FreePorts.next(names.length + 1);
+            List<String> hosts = IntStream.rangeClosed(1, 3)
+                    .mapToObj(host -> TestNames.ip(TestNames.host(host)))
+                    .toList();
+            List<String> watched = new ArrayList<>();
+            for (int i = 0; i < names.length; i++) {
+                for (int place = 0; place < hosts.size(); place++) {
+                    String host = hosts.get((i + place) % hosts.size());
+                    RedisProcess server = RedisProcess.startAt(host, port + i, "--replica-announce-ip", host);
+                    group.servers.add(server);
+                    if (place > 0) {
+                        expectOk(server, "REPLICAOF", hosts.get(i % hosts.size()), "" + (port + i));
+                        awaitReply(server, "master_link_status:up", "INFO", "replication");
+                    }
+                }
+                watched.add(
+                        "sentinel monitor " + names[i] + " " + hosts.get(i % hosts.size()) + " " + (port + i) + " 2\n");
+            }
+            for (String host : hosts) {
+                group.sentinels.add(sentinelAt(
+                        NodeAddress.of(host, port + names.length),
+                        String.join("", watched) + "sentinel announce-ip " + host));
+            }
+        });
+    }
+
+    private static RedisProcess sentinelAt(NodeAddress address, String lines) {
+        Path file = ServerSetup.temporaryFolder().resolve("sentinel.conf");
+        try {
+            Files.writeString(file, lines + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return RedisProcess.startProgram(List.of(TestServer.REDIS_7.server(), file.toString(), "--sentinel"), address);
     }
 
     private static TestDeployment clusterOf(List<String> program, int masters, int replicas, String... options) {

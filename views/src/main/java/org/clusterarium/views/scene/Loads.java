@@ -5,19 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.ShardLoads;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeId;
 
 /** The memory and the commands of each master that serves, as the latest poll has found them. */
 final class Loads {
-    private static final double NEAR_LIMIT = 0.9;
-    private static final double FAR_MORE = 3;
-    private static final long MIN_LARGE_BYTES = 16 << 20;
-    private static final double MIN_BUSY = 100;
 
     /**
      * @param limitBytes {@code maxmemory}; 0 without a limit, or if it is unknown
@@ -48,9 +43,12 @@ final class Loads {
 
     private void judge(List<NodeStatus> masters, Moment moment) {
         // the masters of Sentinels hold unrelated data
-        boolean areAlike = moment.snapshot().topology().has(Capability.SLOTS);
-        double usualBytes = median(masters, NodeStatus::usedMemoryBytes);
-        double usualCommands = median(masters, master -> known(master.opsPerSecond()));
+        List<NodeStatus> alike = moment.hasSlots() ? masters : List.of();
+        Map<NodeId, Long> larger = ShardLoads.larger(
+                alike.stream().collect(Collectors.toMap(NodeStatus::id, NodeStatus::usedMemoryBytes)));
+        Map<NodeId, Long> busier = ShardLoads.busier(alike.stream()
+                .filter(master -> !Double.isNaN(master.opsPerSecond()))
+                .collect(Collectors.toMap(NodeStatus::id, master -> Math.round(master.opsPerSecond()))));
         for (NodeStatus master : masters) {
             long bytes = master.usedMemoryBytes();
             long limit = moment.memoryLimits().getOrDefault(master.id(), 0L);
@@ -60,16 +58,9 @@ final class Loads {
                             bytes,
                             limit,
                             master.opsPerSecond(),
-                            limit > 0 && bytes >= NEAR_LIMIT * limit
-                                    || areAlike && bytes > Math.max(MIN_LARGE_BYTES, FAR_MORE * usualBytes),
-                            areAlike && master.opsPerSecond() > Math.max(MIN_BUSY, FAR_MORE * usualCommands)));
+                            ShardLoads.isNearLimit(bytes, limit) || larger.containsKey(master.id()),
+                            busier.containsKey(master.id())));
         }
-    }
-
-    private static double median(List<NodeStatus> masters, ToDoubleFunction<NodeStatus> figure) {
-        List<Double> sorted =
-                masters.stream().map(figure::applyAsDouble).sorted().toList();
-        return sorted.isEmpty() ? 0 : sorted.get((sorted.size() - 1) / 2);
     }
 
     private static double known(double commands) {

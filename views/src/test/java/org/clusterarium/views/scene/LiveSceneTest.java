@@ -156,7 +156,7 @@ class LiveSceneTest {
                 .isEqualTo("master, voted for "
                         + after.actor(HOST01_6382).orElseThrow().name());
         assertThat(told(at(PROMOTION + RecentEvents.PROMOTED_MICROS), HOST01_6382))
-                .isEqualTo("master, 5,462 slots");
+                .matches("master, [0-9.]+ [KMG]iB · [0-9.k]+ commands/s");
     }
 
     @Test
