@@ -71,7 +71,7 @@ final class NodeFigures {
     }
 
     private static double ringWidth(Spot spot) {
-        return Math.max(1, spot.radius() / 6);
+        return Math.max(Math.min(2.5, spot.radius() / 3), spot.radius() / 6);
     }
 
     private static Figure shape(Actor actor, Spot spot, double extraRadius, Style style) {
