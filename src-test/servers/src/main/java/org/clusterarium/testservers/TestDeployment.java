@@ -63,12 +63,17 @@ public final class TestDeployment implements AutoCloseable {
                         "yes",
                         "--cluster-node-timeout",
                         "5000",
-                        "--bind-source-addr",
+                        "--cluster-announce-ip",
+                        ip,
+                        "--replica-announce-ip",
                         ip,
                         "--cluster-announce-hostname",
                         TestNames.host(host)));
             }
             formCluster(cluster.servers, masters, RedisProcess::address);
+            cluster.servers.stream()
+                    .skip(masters)
+                    .forEach(replica -> awaitReply(replica, "master_link_status:up", "INFO", "replication"));
         });
     }
 
@@ -83,7 +88,8 @@ public final class TestDeployment implements AutoCloseable {
             for (int i = 0; i < names.length; i++) {
                 for (int place = 0; place < hosts.size(); place++) {
                     String host = hosts.get((i + place) % hosts.size());
-                    RedisProcess server = RedisProcess.startAt(host, port + i, "--replica-announce-ip", host);
+                    RedisProcess server =
+                            RedisProcess.startAt(host, port + i, "--replica-announce-ip", host, "--appendonly", "yes");
                     group.servers.add(server);
                     if (place > 0) {
                         expectOk(server, "REPLICAOF", hosts.get(i % hosts.size()), "" + (port + i));

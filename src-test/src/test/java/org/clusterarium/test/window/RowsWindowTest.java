@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javafx.geometry.Point2D;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.testservers.Await;
@@ -50,7 +51,7 @@ class RowsWindowTest {
                     30,
                     () -> standingOut(window).equals(List.of("redis-5", "redis-10")),
                     () -> standingOut(window).toString());
-            long keys = Long.parseLong(large.ask("DBSIZE"));
+            long keys = keys(large);
 
             WindowRobot.drag(place(window, "redis-5"), place(window, "redis-13"));
             window.awaitText("staged-summary", "slots");
@@ -58,9 +59,7 @@ class RowsWindowTest {
             window.click("operation-apply");
 
             window.awaitText("operation-phase", "DONE");
-            assertThat(Long.parseLong(cluster.server(12).ask("DBSIZE")))
-                    .isPositive()
-                    .isEqualTo(keys - Long.parseLong(large.ask("DBSIZE")));
+            assertThat(keys(cluster.server(12))).isPositive().isEqualTo(keys - keys(large));
         }
     }
 
@@ -71,10 +70,10 @@ class RowsWindowTest {
             window.operate(group.sentinels().getFirst().address().hostAndPort(), 9);
             Await.until(
                     "all are healthy",
-                    40,
+                    20,
                     () -> Collections.frequency(texts(window), "Healthy") == 3
                             && scene(window).actors().size() == 12,
-                    () -> texts(window).toString());
+                    window::evidence);
             group.server(4).kill();
             Await.until(
                     "one is at risk",
@@ -98,6 +97,10 @@ class RowsWindowTest {
             window.pressFor(AddressId.of(group.server(6).address()), "wizard.failover");
             window.awaitText("wizard", "sessions");
         }
+    }
+
+    private static long keys(RedisProcess server) {
+        return ((NodeReply.Int) server.send("DBSIZE")).value();
     }
 
     private static void pictures(ConnectedWindow window, String name) {

@@ -36,6 +36,7 @@ public final class LiveScene {
     private final RecentEvents events;
     private final Loads loads;
     private final PlannedChanges plan;
+    private final Emphasis emphasis;
     private final TopLine topLine;
     private final Optional<Rows> rows;
     private final Optional<RowFigures> rowFigures;
@@ -70,6 +71,7 @@ public final class LiveScene {
         loads = new Loads(moment);
         plan = new PlannedChanges(focus.plan(), whole.snapshot(), words);
         servers = new ServerActors(moment, focus, events, words, loads);
+        emphasis = new Emphasis(moment, focus, plan, loads, events);
         addActors(hearsay, focus);
         bounds = new Box(
                 MARGIN,
@@ -150,24 +152,10 @@ public final class LiveScene {
         for (Spot spot : layout.spots()) {
             actor(spot.id()).ifPresent(actor -> {
                 figures.addAll(nodes.draw(actor, spot, focus));
-                dashes(actor, focus).ifPresent(ink -> figures.add(NodeFigures.dashes(actor, spot, ink)));
+                emphasis.dashes(actor, rows).ifPresent(ink -> figures.add(NodeFigures.dashes(actor, spot, ink)));
             });
         }
         figures.addAll(news.marks());
-    }
-
-    /** The colour of the dashes around a node that the plan changes, or whose host is chosen and has no box around it. */
-    private Optional<Token> dashes(Actor actor, Focus focus) {
-        Optional<String> host = rows.map(Rows::columns)
-                .filter(columns -> columns.kind() != RowColumns.Kind.HOSTS)
-                .flatMap(columns -> columns.hostOf(actor.id()))
-                .map(status -> status.host().name());
-        if (host.filter(focus.whatIfHosts()::contains).isPresent()) {
-            return Optional.of(Token.WARN);
-        } else if (host.isPresent() && host.equals(focus.host())) {
-            return Optional.of(Token.ACCENT);
-        }
-        return Optional.of(Token.TEXT).filter(any -> plan.nodes().contains(actor.id()));
     }
 
     /** The nodes that a plan adds do not count, so that no plan turns the picture. */
@@ -178,13 +166,10 @@ public final class LiveScene {
     }
 
     private Rows rows(Focus focus) {
-        Set<NodeId> changing = new HashSet<>(plan.nodes());
-        Stream.concat(focus.planned(moment).stream(), moment.moving().stream())
-                .forEach(move -> changing.addAll(List.of(move.source(), move.target())));
         return new Rows(
                 ShardRow.of(moment, actors.values(), plan, loads, focus.rows().order()),
                 new Arrangement(moment, actors, words, Set.of()).hosts(),
-                actor -> urgency(actor, changing),
+                emphasis::urgency,
                 new Box(
                         bounds.left(),
                         topLine.bottom(),
@@ -193,19 +178,6 @@ public final class LiveScene {
                 moment,
                 focus,
                 words);
-    }
-
-    /** How much it matters that a node stays in view when the rows scroll; 0 if not at all. */
-    private int urgency(Actor actor, Set<NodeId> changing) {
-        boolean isTroubled = actor.isDown() || actor.isTroubled();
-        if (actor.kind() == Actor.Kind.SENTINEL
-                || events.isElecting(actor.id())
-                || isTroubled && !actor.slots().isEmpty()) {
-            return 4;
-        } else if (loads.of(actor.id()).filter(Loads.Load::standsOut).isPresent()) {
-            return 3;
-        }
-        return changing.contains(actor.id()) ? 2 : isTroubled ? 1 : 0;
     }
 
     private void addActors(Hearsay hearsay, Focus focus) {

@@ -71,7 +71,7 @@ record ShardRow(Optional<String> name, List<Actor> members) {
 
     private static Comparator<ShardRow> comparator(Order order, Loads loads) {
         return switch (order) {
-            case USUAL -> (one, other) -> 0;
+            case USUAL -> (_, _) -> 0;
             case MASTER -> Comparator.comparing(row -> row.lead().name(), Arrangement.BY_NAME);
             case MEMORY ->
                 Comparator.comparingDouble(row ->
