@@ -108,16 +108,7 @@ public final class LiveScene {
                 words,
                 new NewsFigures(layout, routes, takenRoom()),
                 isRing ? Ring.panel(area) : Optional.empty());
-        double newsTop = bar.map(slots -> slots.box().bottom() + 6).orElse(topLine.bottom());
-        news.draw(
-                focus.picture(),
-                rows.isPresent()
-                        ? bounds
-                        : new Box(
-                                area.left(),
-                                newsTop,
-                                (isRing ? Ring.room(area) : area).width(),
-                                area.bottom() - newsTop));
+        news.draw(focus.picture(), newsRoom(isRing ? Ring.room(area) : area, area.bottom()));
         lines.addAll(news.arrows());
         addFigures(nodes, shown, world.isPresent() ? Map.of() : servers.refusals(), focus);
         pillTracks = new PillTracks(
@@ -126,6 +117,12 @@ public final class LiveScene {
                         .toList(),
                 hosts.switches(),
                 bounds);
+    }
+
+    /** Where the labels of news can stand: beside the slot bar, or among rows anywhere. */
+    private Box newsRoom(Box nodes, double bottom) {
+        double top = bar.map(slots -> slots.box().bottom() + 6).orElse(topLine.bottom());
+        return rows.isPresent() ? bounds : new Box(nodes.left(), top, nodes.width(), bottom - top);
     }
 
     private void addLabels(Hearsay hearsay, Focus focus) {
