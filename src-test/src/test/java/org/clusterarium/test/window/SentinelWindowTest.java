@@ -15,6 +15,7 @@ import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,9 +61,11 @@ class SentinelWindowTest {
                     .map(node -> node.host().name())
                     .findFirst()
                     .orElseThrow();
+            String name = window.get(() ->
+                    NodeNames.of(window.window().moment().snapshot().get()).ofHostAndPort(second));
             lab.inject(new Fault.KillHost(host)).toCompletableFuture().join();
             window.press("show.chaos");
-            window.awaitText("story", "agreed that master " + second + " is down");
+            window.awaitText("story", "agreed that master " + name + " is down");
             window.picture("sentinels-story");
             Await.until(
                     "a third is the master",
