@@ -101,6 +101,7 @@ final class PictureView extends StackPane {
                                 : ContentDisplay.LEFT));
         Hint.explain(toTables, toTables.getText());
         topology.addAtEnd(unfold, slotMap.keyField(), toTables);
+        slotMap.setOnFind(new Search(window, texts)::showNodeOrSlot);
         tables = new SectionsView(
                 Place.TABLES, context, writeCounts, viewSwitchButton("topology", "mdi2g-graph-outline", texts));
         tables.getStyleClass().addAll("panel", "tables");

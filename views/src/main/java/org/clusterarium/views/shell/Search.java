@@ -57,6 +57,16 @@ final class Search {
         return results;
     }
 
+    /** Selects the slot or the node that the text names best, and returns whether there is one. */
+    boolean showNodeOrSlot(String text) {
+        return !text.isEmpty()
+                && results(text).stream()
+                        .filter(result -> !result.id().equals("key"))
+                        .findFirst()
+                        .map(WindowAction::runIfPossible)
+                        .orElse(false);
+    }
+
     /** The servers and Sentinels with this text in their name or address, or at the start of their id. A whole name comes first. */
     static Stream<Map.Entry<NodeId, NodeAddress>> nodes(String text, DeploymentSnapshot now) {
         NodeNames names = NodeNames.of(now);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.WeakChangeListener;
@@ -64,6 +65,7 @@ public final class SlotMapView extends StackPane implements FrameView {
     private final FittingLabel readout = new FittingLabel("muted", "small");
     private String readoutText = "";
     private final TextField keyField = new TextField();
+    private Predicate<String> onFind = text -> false;
     private final Tooltip tooltip = new Tooltip();
     private final OwnerLegend legend;
     private final HeatBar heatBar;
@@ -88,7 +90,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         keyField.setPromptText(messages.get("key.prompt"));
         keyField.setTooltip(new Tooltip(messages.get("key.tooltip")));
         ScreenReaderText.name(keyField, messages.get("key.tooltip"));
-        keyField.setPrefColumnCount(7);
+        keyField.setPrefColumnCount(8);
         legend = new OwnerLegend(viewModel, messages);
         heatBar = new HeatBar(viewModel.heat(), messages);
         heatWords = new HeatWords(messages);
@@ -127,6 +129,11 @@ public final class SlotMapView extends StackPane implements FrameView {
      */
     public void setOnRebalance(Consumer<Measure> action, Supplier<Optional<String>> obstacle) {
         skew.setOnRebalance(action, obstacle);
+    }
+
+    /** @param finder shows what else the text of the search field names, and returns whether there is such a thing */
+    public void setOnFind(Predicate<String> finder) {
+        onFind = finder;
     }
 
     /** The field that finds the slot of a key. It is not part of this view, because it also works while the map is hidden. */
@@ -214,7 +221,9 @@ public final class SlotMapView extends StackPane implements FrameView {
     private void listen() {
         keyField.textProperty().bindBidirectional(viewModel.key());
         keyField.setOnKeyPressed(event -> {
-            if (event.getCode() == KeyCode.ENTER && viewModel.slotOfKey() != SelectionViewModel.NO_SLOT) {
+            if (event.getCode() == KeyCode.ENTER
+                    && viewModel.slotOfKey() != SelectionViewModel.NO_SLOT
+                    && !onFind.test(keyField.getText().strip())) {
                 viewModel.select(viewModel.slotOfKey());
             } else if (event.getCode() == KeyCode.ESCAPE) {
                 viewModel.clearSelection();
