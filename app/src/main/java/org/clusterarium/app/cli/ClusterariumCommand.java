@@ -20,6 +20,7 @@ import org.clusterarium.app.cli.cluster.FailoverCommand;
 import org.clusterarium.app.cli.cluster.FixCommand;
 import org.clusterarium.app.cli.cluster.ImportCommand;
 import org.clusterarium.app.cli.cluster.InvestigationCommand;
+import org.clusterarium.app.cli.cluster.LayoutCommands;
 import org.clusterarium.app.cli.cluster.MaintenanceCommand;
 import org.clusterarium.app.cli.cluster.RebalanceCommand;
 import org.clusterarium.app.cli.cluster.RemoveNodeCommand;
@@ -130,7 +131,7 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
                 group(
                         name,
                         "check info call slowlog clients config latency key keys hotkeys create fix reshard rebalance add-node remove-node replicate failover"
-                                + " maintenance set-timeout set-config edit-key import backup restore plan apply resume",
+                                + " add-shard remove-shard replace-host spread maintenance set-timeout set-config edit-key import backup restore plan apply resume",
                         words,
                         "Checks, creates, changes and repairs clusters.",
                         "Options have the same names as in redis-cli. The password comes from REDISCLI_AUTH.");
@@ -192,6 +193,10 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
             case "cluster rebalance" -> command = new RebalanceCommand();
             case "cluster add-node" -> command = new AddNodeCommand();
             case "cluster remove-node" -> command = new RemoveNodeCommand();
+            case "cluster add-shard" -> command = new LayoutCommands.AddShard();
+            case "cluster remove-shard" -> command = new LayoutCommands.RemoveShard();
+            case "cluster replace-host" -> command = new LayoutCommands.ReplaceHost();
+            case "cluster spread" -> command = new LayoutCommands.Spread();
             case "cluster replicate" -> command = new ReplicateCommand();
             case "cluster failover" -> command = new FailoverCommand();
             case "cluster maintenance" -> command = new MaintenanceCommand();

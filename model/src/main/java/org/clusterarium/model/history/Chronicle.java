@@ -49,7 +49,8 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     private static final int MAX_STATES = 300;
 
     /** Operations during which servers stop as planned. */
-    private static final Set<PlanKind> STOPS_SERVERS = Set.of(PlanKind.MAINTENANCE, PlanKind.REMOVE_NODE);
+    private static final Set<PlanKind> STOPS_SERVERS =
+            Set.of(PlanKind.MAINTENANCE, PlanKind.REMOVE_NODE, PlanKind.REMOVE_SHARD, PlanKind.REPLACE_HOST);
 
     public Chronicle {
         incidents = List.copyOf(incidents);
@@ -180,6 +181,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
             // a poll in the middle of a failover can show it as a move of slots
             case FAILOVER -> change instanceof Change.MasterReplaced || change instanceof Change.SlotsMoved;
             case ADD_NODE, REMOVE_NODE, REPLICATE, RESTORE, MIGRATION -> !(change instanceof Change.MasterReplaced);
+            case ADD_SHARD, REMOVE_SHARD, REPLACE_HOST, SPREAD -> true;
             case CREATE, MAINTENANCE, FIX, SENTINEL, UNDO -> true;
         };
     }
@@ -296,7 +298,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
 
     /** Whether an incident is only a state through which an operation has passed. An outage is an incident, except for the gap in a planned failover. */
     private static boolean isPartOf(Change.Operated operation, Incident incident) {
-        boolean isPlannedGap = (operation.kind() == PlanKind.FAILOVER || operation.kind() == PlanKind.MAINTENANCE)
+        boolean isPlannedGap = (operation.kind() == PlanKind.FAILOVER
+                        || operation.kind() == PlanKind.MAINTENANCE
+                        || operation.kind().isLayout())
                 && incident.isHandover(operation.toMicros());
         boolean isOutage = incident.worst() == HealthState.OUTAGE;
         // over a slow link, polls show the steps of an operation earlier and later than its journal
@@ -310,7 +314,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 && (STOPS_SERVERS.contains(operation.kind())
                         || incident.events()
                                 .allMatch(fact -> fact instanceof IncidentFact.NewFinding
-                                        || operation.kind() == PlanKind.FAILOVER && isPause(fact, incident)));
+                                        || (operation.kind() == PlanKind.FAILOVER
+                                                        || operation.kind().isLayout())
+                                                && isPause(fact, incident)));
     }
 
     /** Whether a fact tells that an operation was left unfinished. That stays an incident, although the resumed operation spans it. */

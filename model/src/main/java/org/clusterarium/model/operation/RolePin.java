@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.ClusterSettings;
 import org.clusterarium.model.plan.Leftover;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReplicaMigration;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
@@ -18,7 +21,7 @@ import org.clusterarium.model.topology.NodeId;
  * The move sets the pin and releases it. The journal records both, so that a recovery releases what a crash has left.
  */
 public final class RolePin {
-    public static final String SETTING = "cluster-allow-replica-migration";
+    public static final String SETTING = ClusterSettings.REPLICA_MIGRATION;
 
     private RolePin() {}
 
@@ -33,7 +36,7 @@ public final class RolePin {
     }
 
     static List<Reason> warnings(OperationState state) {
-        return remaining(state).stream()
+        return Stream.concat(remaining(state).stream(), pinnedBySteps(state))
                 .map(node -> Reason.of(Leftover.STILL_PINNED, node))
                 .toList();
     }
@@ -42,13 +45,13 @@ public final class RolePin {
     static List<PlanStep> releaseSteps(OperationState state, ClusterTopology now) {
         return remaining(state).stream()
                 .filter(now::isUsable)
-                .map(RolePin::releaseStep)
+                .map(ReplicaMigration::allow)
                 .toList();
     }
 
     /** Returns the node that a step of a recovery releases; empty for other steps. */
     public static Optional<NodeId> releasedBy(PlanStep step) {
-        return step instanceof PlanStep.Configure set && set.equals(releaseStep(set.node()))
+        return step instanceof PlanStep.Configure set && set.equals(ReplicaMigration.allow(set.node()))
                 ? Optional.of(set.node())
                 : Optional.empty();
     }
@@ -58,7 +61,14 @@ public final class RolePin {
         return !plan.moves().isEmpty() && releasedBy(step).isPresent();
     }
 
-    private static PlanStep releaseStep(NodeId node) {
-        return new PlanStep.Configure(node, SETTING, "yes", "no", false, false);
+    /** The replicas that steps of a layout plan have pinned, and not released yet. */
+    private static Stream<NodeId> pinnedBySteps(OperationState state) {
+        List<PlanStep> done = state.steps(OperationState.StepStatus.DONE).stream()
+                .filter(_ -> state.operation().plan().kind().isLayout())
+                .map(Operation.OperationStep::step)
+                .toList();
+        return done.stream()
+                .flatMap(step -> step instanceof PlanStep.Configure set ? Stream.of(set.node()) : Stream.empty())
+                .filter(node -> !done.contains(ReplicaMigration.allow(node)));
     }
 }

@@ -104,7 +104,7 @@ public final class FailoverPlanner {
     }
 
     /** A cluster ignores {@code replica-priority}. Without Sentinels nothing reads it, but 0 still says that the operator wants another master. */
-    private static boolean isWelcome(ClusterPicture picture, ClusterNode replica) {
+    static boolean isWelcome(ClusterPicture picture, ClusterNode replica) {
         return picture.topology().has(Capability.BUS)
                 ? !replica.has(NodeFlag.NOFAILOVER)
                 : picture.watching().priorityOf(replica.id()) > 0;

@@ -42,6 +42,7 @@ public record LockClaim(String operation, String user, String host, long process
     public static boolean isNeededFor(Plan plan) {
         return switch (plan.kind()) {
             case CREATE, RESHARD, REBALANCE, ADD_NODE, REMOVE_NODE, REPLICATE, MIGRATION -> true;
+            case ADD_SHARD, REMOVE_SHARD, REPLACE_HOST, SPREAD -> true;
             case FAILOVER, MAINTENANCE, IMPORT, BACKUP, CONFIGURE, SENTINEL -> false;
             case FIX, RESTORE, UNDO -> plan.steps().stream().anyMatch(step -> changesLayout(step, plan.steps()));
         };

@@ -177,7 +177,7 @@ public record Plan(
 
     /** The steps that give a master a new replica in order to have a copy. A master that is to follow may be half of a split brain, and must step down in any case. */
     public List<PlanStep.Replicate> newReplicas(ClusterTopology now) {
-        boolean joins = kind == PlanKind.CREATE || kind == PlanKind.ADD_NODE;
+        boolean joins = kind == PlanKind.CREATE || kind.addsNodes();
         return steps.stream()
                 .flatMap(step -> step instanceof PlanStep.Replicate replicate ? Stream.of(replicate) : Stream.empty())
                 .filter(step -> joins
@@ -197,7 +197,7 @@ public record Plan(
     /** The Sentinels that join the deployment by this plan. */
     public List<NodeAddress> joiningSentinels() {
         return steps.stream()
-                .filter(step -> kind == PlanKind.ADD_NODE && step instanceof SentinelStep.Monitor)
+                .filter(step -> kind.addsNodes() && step instanceof SentinelStep.Monitor)
                 .map(step -> ((SentinelStep.Monitor) step).sentinel())
                 .distinct()
                 .toList();
@@ -206,7 +206,7 @@ public record Plan(
     /** The Sentinels that leave the deployment by this plan. */
     public List<NodeAddress> leavingSentinels() {
         return steps.stream()
-                .filter(step -> kind == PlanKind.REMOVE_NODE && step instanceof SentinelStep.Remove)
+                .filter(step -> kind.removesNodes() && step instanceof SentinelStep.Remove)
                 .map(step -> ((SentinelStep.Remove) step).sentinel())
                 .distinct()
                 .toList();
@@ -223,6 +223,14 @@ public record Plan(
 
     /** The servers outside a cluster that leave the deployment by this plan. */
     public List<NodeAddress> leavingServers() {
+        return leavingNodes()
+                .filter(node -> node.id().equals(AddressId.of(node.address())))
+                .map(PlannedNode::address)
+                .toList();
+    }
+
+    /** All servers that leave by this plan. */
+    public Stream<PlannedNode> leavingNodes() {
         return steps.stream()
                 .flatMap(step -> switch (step) {
                     case PlanStep.Detach detach -> node(detach.node()).stream();
@@ -230,10 +238,7 @@ public record Plan(
                     case PlanStep.Forget forget -> node(forget.node()).stream();
                     default -> Stream.<PlannedNode>empty();
                 })
-                .filter(node -> node.id().equals(AddressId.of(node.address())))
-                .map(PlannedNode::address)
-                .distinct()
-                .toList();
+                .distinct();
     }
 
     /** Returns a plan without steps if this one only moves slots and all are already at their targets; otherwise this plan. */
@@ -278,6 +283,11 @@ public record Plan(
         REBALANCE,
         ADD_NODE,
         REMOVE_NODE,
+        ADD_SHARD,
+        REMOVE_SHARD,
+        REPLACE_HOST,
+        /** Spreads masters and replicas over hosts and zones. */
+        SPREAD,
         REPLICATE,
         FAILOVER,
         MAINTENANCE,
@@ -291,7 +301,21 @@ public record Plan(
         SENTINEL,
         UNDO,
         /** The switch of a migration. It has no plan, but the history lists it like an operation. */
-        MIGRATION
+        MIGRATION;
+
+        /** Whether it is a job of the {@link LayoutPlanner}. */
+        public boolean isLayout() {
+            return this == ADD_SHARD || this == REMOVE_SHARD || this == REPLACE_HOST || this == SPREAD;
+        }
+
+        /** Whether servers may join an existing deployment. */
+        public boolean addsNodes() {
+            return this == ADD_NODE || isLayout();
+        }
+
+        public boolean removesNodes() {
+            return this == REMOVE_NODE || this == REMOVE_SHARD || this == REPLACE_HOST;
+        }
     }
 
     /**
@@ -318,7 +342,7 @@ public record Plan(
     /** The servers that join by this plan. Empty unless it adds a node. */
     public List<PlannedNode> newcomers() {
         return nodes.stream()
-                .filter(node -> kind == PlanKind.ADD_NODE && !madeFor.nodes().contains(node.id()))
+                .filter(node -> kind.addsNodes() && !madeFor.nodes().contains(node.id()))
                 .toList();
     }
 

@@ -32,8 +32,8 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
 
     /** The changes behind a plan; empty for a repair, and if it does more than moving slots and letting nodes follow others. */
     public static Optional<PlanDraft> of(Plan plan) {
-        if (plan.kind() == PlanKind.FIX) {
-            // its moves finish open slots, which a draft refuses to plan
+        if (plan.kind() == PlanKind.FIX || plan.kind().isLayout()) {
+            // a draft refuses to finish open slots, and would lose the order of the syncs
             return Optional.empty();
         }
         PlanDraft draft = EMPTY;

@@ -41,6 +41,8 @@ public enum PlanObstacle implements ReasonCode {
     FOLLOWS_ALREADY("The node already follows {0}"),
     DEAD_WITH_SLOTS(
             "The node does not answer but owns slots. Fail over to one of its replicas, or fix the cluster first: {0}"),
+    NO_NEW_SERVER("A new shard needs at least one empty server"),
+    NO_SERVER_LEFT("The shard of {0} has no server on another host. Name an empty server to take its place"),
     NO_OTHER_NODE("The cluster has no other node"),
     NO_TAKER("No other master can take the slots of {0}"),
     ALREADY_DOWN("A master is already down. If you take another host away, the cluster could stop: {0}"),

@@ -25,8 +25,14 @@ import org.clusterarium.model.topology.SlotSet;
  * without its consent. It must not run once those facts have changed, although its steps would still succeed.
  */
 public final class Premises {
-    private static final Set<PlanKind> KINDS =
-            EnumSet.of(PlanKind.FIX, PlanKind.FAILOVER, PlanKind.REPLICATE, PlanKind.ADD_NODE, PlanKind.REMOVE_NODE);
+    private static final Set<PlanKind> KINDS = EnumSet.of(
+            PlanKind.FIX,
+            PlanKind.FAILOVER,
+            PlanKind.REPLICATE,
+            PlanKind.ADD_NODE,
+            PlanKind.REMOVE_NODE,
+            PlanKind.REMOVE_SHARD,
+            PlanKind.REPLACE_HOST);
 
     private Premises() {}
 

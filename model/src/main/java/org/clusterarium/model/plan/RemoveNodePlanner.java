@@ -15,6 +15,7 @@ import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -33,14 +34,8 @@ public final class RemoveNodePlanner {
      *     Also if the nodes have the last copy of a shard's data
      */
     public static Plan plan(ClusterPicture picture, RemoveNodeRequest request) {
-        // no node can forget its own master, so replicas leave first
-        List<ClusterNode> leaving = request.nodes().stream()
-                .distinct()
-                .map(picture::member)
-                .sorted(Comparator.comparing(ClusterNode::isMaster)
-                        .thenComparing(node ->
-                                !picture.topology().replicasOf(node.id()).isEmpty()))
-                .toList();
+        List<ClusterNode> leaving = replicasFirst(
+                request.nodes().stream().distinct().map(picture::member).toList(), picture.topology());
         if (!picture.topology().has(Capability.BUS)) {
             return SoleSurvivor.requireUnharmed(detach(picture, leaving, request.shutdown()), picture);
         }
@@ -63,34 +58,43 @@ public final class RemoveNodePlanner {
             drain(plan, picture, request);
         }
         rehomeReplicas(plan, picture, leaving);
-        List<NodeId> others = new ArrayList<>(picture.topology().nodes().stream()
-                .filter(ClusterNode::isUsable)
-                .map(ClusterNode::id)
-                .toList());
-        if (request.nodes().containsAll(others)) {
+        if (picture.topology().nodes().stream().filter(ClusterNode::isUsable).allMatch(leaving::contains)) {
             throw new RefusedException(PlanObstacle.NO_OTHER_NODE);
         }
-        for (ClusterNode node : leaving) {
-            others.remove(node.id());
-            leave(plan, node, List.copyOf(others), request);
-        }
+        leave(plan, picture.topology(), leaving, request.hardReset(), request.shutdown());
         return SoleSurvivor.requireUnharmed(
                 plan.awaitAgreement(picture.topology().memberCount() - leaving.size())
                         .build(),
                 picture);
     }
 
-    /** @param others the nodes that are still members. One that leaves later must forget the node too, or its gossip would bring the node back */
-    private static void leave(PlanBuilder plan, ClusterNode node, List<NodeId> others, RemoveNodeRequest request) {
-        // an empty master may have had slots a moment ago
-        if (node.isUsable() && node.isMaster()) {
-            plan.add(new PlanStep.AwaitClients(node.id()));
-        }
-        plan.add(new PlanStep.Forget(node.id(), others));
-        if (node.isUsable()) {
-            plan.add(new PlanStep.Reset(node.id(), request.hardReset()));
-            if (request.shutdown()) {
-                plan.add(new PlanStep.Shutdown(node.id()));
+    /** No node can forget its own master. */
+    private static List<ClusterNode> replicasFirst(List<ClusterNode> nodes, ClusterTopology topology) {
+        return nodes.stream()
+                .sorted(Comparator.comparing(ClusterNode::isMaster)
+                        .thenComparing(node -> !topology.replicasOf(node.id()).isEmpty()))
+                .toList();
+    }
+
+    /** Adds the steps by which cluster nodes without slots leave. One that leaves later must forget the earlier ones too, or its gossip would bring them back. */
+    static void leave(
+            PlanBuilder plan, ClusterTopology members, List<ClusterNode> leaving, boolean hardReset, boolean shutdown) {
+        List<NodeId> others = new ArrayList<>(members.nodes().stream()
+                .filter(ClusterNode::isUsable)
+                .map(ClusterNode::id)
+                .toList());
+        for (ClusterNode node : replicasFirst(leaving, members)) {
+            others.remove(node.id());
+            // an empty master may have had slots a moment ago
+            if (node.isUsable() && node.isMaster()) {
+                plan.add(new PlanStep.AwaitClients(node.id()));
+            }
+            plan.add(new PlanStep.Forget(node.id(), others));
+            if (node.isUsable()) {
+                plan.add(new PlanStep.Reset(node.id(), hardReset));
+                if (shutdown) {
+                    plan.add(new PlanStep.Shutdown(node.id()));
+                }
             }
         }
     }
@@ -120,10 +124,12 @@ public final class RemoveNodePlanner {
 
     /** As {@link #forget(ClusterPicture, ClusterNode)}, for a server of which only the address is remembered. */
     public static Plan forget(ClusterPicture picture, NodeAddress gone) {
-        return forget(
-                picture,
-                ClusterNode.of(
-                        AddressId.of(gone), gone.withoutBus(), NodeFlag.REPLICA, Optional.empty(), SlotSet.EMPTY));
+        return forget(picture, lostReplica(gone));
+    }
+
+    static ClusterNode lostReplica(NodeAddress address) {
+        return ClusterNode.of(
+                AddressId.of(address), address.withoutBus(), NodeFlag.REPLICA, Optional.empty(), SlotSet.EMPTY);
     }
 
     /** Plans a removal outside a cluster, where only replicas can leave. Sentinels would reattach a running one, so they are reset after it has shut down. */

@@ -64,7 +64,9 @@ public final class ReplicatePlanner {
      */
     public static boolean blocksFailover(NodeId node, Plan plan, ClusterTopology before) {
         return before.has(Capability.BUS)
-                && before.node(node).filter(ReplicatePlanner::isCandidate).isPresent()
+                && before.node(node)
+                        .filter(one -> isCandidate(one) || plan.kind().isLayout() && before.isServing(one))
+                        .isPresent()
                 && plan.steps().stream()
                         .anyMatch(step -> step instanceof PlanStep.Replicate(var moved, var master)
                                 && moved.equals(node)

@@ -133,6 +133,8 @@ final class SentinelFailover {
         NodeId master = idOf(group.instance());
         priorities.put(master, watching.priorityOf(master));
         group.replicas().forEach(replica -> priorities.put(idOf(replica.instance()), replica.priority()));
+        // a server that joins by the same plan
+        priorities.putIfAbsent(chosen, watching.priorityOf(chosen));
         priorities.remove(former);
         List<SentinelStep.Prefer> preferences = new ArrayList<>();
         priorities.forEach((server, priority) -> {

@@ -21,6 +21,8 @@ public enum SentinelObstacle implements ReasonCode {
             "The Sentinels of {1} would forget {0}, which does not answer. If it starts again, it takes writes as a second master, and no Sentinel makes it a replica. Start it before the reset"),
     SENTINELS_LACK_RIGHTS(
             "{0} would refuse the orders of the Sentinels, so nothing was changed: their user {1} lacks {2} there. ACL SETUSER {1} {2} grants it"),
+    SENTINEL_NEEDS_PASSWORD(
+            "Sentinel {0} needs the password of {1}, and plans hold no passwords. Start it with sentinel monitor and sentinel auth-pass in its file, then plan again"),
     LAST_SENTINEL("No other Sentinel that answers watches {0}. Add or start another Sentinel first"),
     LEAVING_SENTINEL_SILENT("This Sentinel does not answer, so it cannot be told to leave. Start it first"),
     BAD_QUORUM("The quorum must be 1 to {0}, the number of Sentinels, not {1}"),

@@ -161,7 +161,7 @@ public final class SentinelPlanner {
             if (others.isEmpty()) {
                 throw new RefusedException(SentinelObstacle.LAST_SENTINEL, master.name());
             }
-            others.forEach(other -> planner.limitQuorum(other, others.size()));
+            others.forEach(other -> limitQuorum(other, others.size()).ifPresent(planner.plan::add));
             planner.plan.add(SentinelStep.Remove.of(master, leaving.address()));
             resets(master.name(), others, any -> true).forEach(planner.plan::add);
         }
@@ -177,6 +177,7 @@ public final class SentinelPlanner {
     public static Optional<Plan> undoAdd(ClusterPicture picture, Plan added) {
         List<SentinelReport> all = picture.watching().reports().all();
         return added.joiningSentinels().stream()
+                .filter(_ -> added.kind() == PlanKind.ADD_NODE)
                 .flatMap(joined ->
                         all.stream().filter(one -> one.address().hostAndPort().equals(joined.hostAndPort())))
                 .findFirst()
@@ -185,16 +186,16 @@ public final class SentinelPlanner {
                         : PlanBuilder.of(PlanKind.REMOVE_NODE, picture).build().after(remove(picture, FIRST_NAME)));
     }
 
-    private void limitQuorum(SentinelReports.Opinion one, int limit) {
+    static Optional<PlanStep> limitQuorum(SentinelReports.Opinion one, int limit) {
         int quorum = one.master().settings().quorum();
-        if (quorum > limit) {
-            plan.add(new SentinelStep.Set(
-                    one.master().name(),
-                    QUORUM,
-                    Integer.toString(limit),
-                    Integer.toString(quorum),
-                    one.sentinel().address()));
-        }
+        return quorum <= limit
+                ? Optional.empty()
+                : Optional.of(new SentinelStep.Set(
+                        one.master().name(),
+                        QUORUM,
+                        Integer.toString(limit),
+                        Integer.toString(quorum),
+                        one.sentinel().address()));
     }
 
     /** Creates a restart step. Afterwards the Sentinel must rediscover the Sentinels and replicas that all of them see now. */

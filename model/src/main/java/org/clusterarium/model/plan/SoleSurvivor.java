@@ -82,7 +82,7 @@ public final class SoleSurvivor {
         boolean isReplica = !topology.topMaster(node).equals(node);
         if (keys == 0 || isReplica && !isLastReplica(node)) {
             return Optional.empty();
-        } else if (plan.kind() == PlanKind.ADD_NODE) {
+        } else if (plan.kind().addsNodes()) {
             return Optional.of(Reason.of(PlanObstacle.NOT_EMPTY, nameOf(node), keys));
         } else if (stateOf(master).isEmpty()) {
             return Optional.of(Reason.of(PlanObstacle.UNREACHABLE, master));

@@ -69,6 +69,15 @@ public sealed interface Risk {
         }
     }
 
+    /** Replicas change places in a ring, so one of these shards at a time has one copy less until the next full sync ends. */
+    @WireName("FewerCopies")
+    @Rated(Level.MEDIUM)
+    record FewerCopies(List<NodeId> masters) implements Risk {
+        public FewerCopies {
+            masters = List.copyOf(masters);
+        }
+    }
+
     /** A slot of this move holds far more than others: one big key may stop its source for as long as it takes to send. */
     @WireName("HeavySlot")
     @Rated(Level.MEDIUM)

@@ -66,6 +66,7 @@ final class RiskAssessor {
         assessor.assessPlacement();
         assessor.assessCoverage();
         assessor.risks.addAll(new ReplicaMigrationRisks(picture, after).of(plan));
+        CopyGaps.of(plan, picture.topology()).ifPresent(assessor.risks::add);
         assessor.assessMemory();
         assessor.assessHeavySlots();
         assessor.risks.addAll(MaintenanceRisks.risks(plan, picture));

@@ -7,7 +7,6 @@ import org.clusterarium.model.check.SentinelCheck;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.AddressId;
@@ -42,7 +41,7 @@ final class SentinelRisks {
             case SentinelStep.Reset reset -> ofReset(reset);
             case SentinelStep.Set set -> ofQuorum(set);
             case SentinelStep.Remove remove
-            when plan.kind() == PlanKind.REMOVE_NODE ->
+            when plan.kind().removesNodes() && plan.joiningSentinels().isEmpty() ->
                 SentinelCheck.tooFewWithout(reports, remove.name(), remove.sentinel())
                         .<Risk>map(Risk.Placement::new)
                         .stream()
@@ -105,7 +104,7 @@ final class SentinelRisks {
     /** Empty unless the plan removes a node. Other plans reset the Sentinels in order to forget the dead. */
     private Stream<Risk> forgottenSentinels(MasterReport master) {
         return master.sentinels().stream()
-                .filter(peer -> plan.kind() == PlanKind.REMOVE_NODE && peer.isLost())
+                .filter(peer -> plan.kind().removesNodes() && peer.isLost())
                 .filter(peer -> !reports.answering().contains(peer.address()))
                 .map(peer -> new Risk.SentinelForgotten(peer.address().hostAndPort(), master.name()));
     }

@@ -56,7 +56,7 @@ class LossForecastTest {
     /** A replica with the priority 7 and {@code if-empty}. */
     private static ServerState ofValkey(long offset, boolean isLinkUp) {
         NodeReply reply = Captured.of("settings-valkey-9.2")
-                .in("set", "CONFIG GET " + String.join(" ", ClusterSettings.PARAMETERS));
+                .in("set", "CONFIG GET cluster-replica-priority cluster-replica-no-failover tls-cluster");
         return ServerStates.state(0, 0, 0, offset, isLinkUp, ClusterSettings.of(ConfigurationComparison.parse(reply)));
     }
 

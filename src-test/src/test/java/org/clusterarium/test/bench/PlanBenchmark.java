@@ -1,5 +1,7 @@
 package org.clusterarium.test.bench;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -9,9 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.HostReplacement;
+import org.clusterarium.model.plan.LayoutPlanner;
+import org.clusterarium.model.plan.Projection;
 import org.clusterarium.model.plan.RebalancePlanner;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.topology.ClusterNode;
@@ -46,11 +54,50 @@ class PlanBenchmark {
         report.write();
     }
 
+    /** A hundred shards on twenty hosts, each with its replica beside its master. */
+    @Test
+    void layout() throws IOException {
+        List<ClusterNode> nodes = new ArrayList<>();
+        for (ClusterNode master :
+                cluster(100, slot -> slot * 100 / HashSlot.COUNT).nodes()) {
+            String host = "10.1.0." + nodes.size() / 2 % 20;
+            nodes.add(master.at(NodeAddress.of(host, 7000 + nodes.size())));
+            EmptyNode replica = server(host, 7000 + nodes.size());
+            nodes.add(ClusterNode.of(
+                    replica.id(), replica.address(), NodeFlag.REPLICA, Optional.of(master.id()), SlotSet.EMPTY));
+        }
+        ClusterPicture crowded = ClusterPicture.of(new ClusterTopology(Shape.CLUSTER, nodes));
+        ClusterPicture sound =
+                crowded.with(Projection.after(crowded.topology(), LayoutPlanner.spread(crowded, List.of())));
+        List<EmptyNode> coming = IntStream.range(8000, 8010)
+                .mapToObj(port -> server("10.2.0.1", port))
+                .toList();
+        HostReplacement host = new HostReplacement("10.1.0.0", coming, List.of(), List.of(), false);
+
+        BenchReport report = new BenchReport("layout");
+        report.put("200 nodes, spread all, ms", millis(() -> LayoutPlanner.spread(crowded, List.of())));
+        report.put("200 nodes, add a shard, ms", millis(() -> LayoutPlanner.addShard(sound, coming.subList(0, 2))));
+        report.put(
+                "200 nodes, remove a shard, ms",
+                millis(() -> LayoutPlanner.removeShard(sound, nodes.getFirst().id(), false)));
+        report.put("200 nodes, replace a host, ms", millis(() -> LayoutPlanner.replaceHost(sound, host)));
+        report.write();
+        assertThat(PlacementCheck.check(sound.topology(), sound.domains())).isEmpty();
+    }
+
+    private static EmptyNode server(String host, int port) {
+        return new EmptyNode(new NodeId(String.format("%040x", port)), NodeAddress.of(host, port), host);
+    }
+
     private static double millis(ClusterPicture picture, RebalanceRequest request) {
+        return millis(() -> RebalancePlanner.plan(picture, request));
+    }
+
+    private static double millis(Runnable planner) {
         double[] rounds = new double[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             long start = System.nanoTime();
-            RebalancePlanner.plan(picture, request);
+            planner.run();
             rounds[round] = (System.nanoTime() - start) / 1e6;
         }
         return BenchReport.median(rounds);

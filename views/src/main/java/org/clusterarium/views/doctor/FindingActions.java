@@ -18,6 +18,7 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.ShardLoads;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.LayoutPlanner;
 import org.clusterarium.model.plan.RivalMasters;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -53,6 +54,8 @@ final class FindingActions {
             case SentinelFinding.MasterIsReplica f when f.actual().equals(f.server()) -> promoteNewest(f.server());
             case SentinelFinding.NoFitReplica _ when moveStranded().isPresent() -> moveStranded();
             case PlacementFinding.MasterWithoutReplica _ when moveStranded().isPresent() -> moveStranded();
+            case PlacementFinding f
+            when LayoutPlanner.repairs(f, cluster) -> openWizard(WizardKind.SPREAD, Optional.empty());
             case SentinelFinding f -> Optional.of(new SentinelActions(cluster, this::settings).of(f));
             case SlotFinding f -> ofSlots(f);
             case MembershipFinding f -> ofMembers(f);

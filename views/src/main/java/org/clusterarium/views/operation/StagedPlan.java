@@ -85,7 +85,7 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
     boolean dependsOnFigures() {
         return !plan.moves().isEmpty()
                 || plan.kind() == Plan.PlanKind.REPLICATE
-                || plan.kind() == Plan.PlanKind.ADD_NODE;
+                || plan.kind().addsNodes();
     }
 
     /** How long it takes at a pace. */

@@ -192,7 +192,9 @@ final class WizardDialogs extends StackPane {
 
     /** The wizards for a host's context menu. */
     List<MenuItem> hostMenuItems(String host) {
-        return List.of(item(WizardKind.MAINTENANCE, Optional.empty(), Optional.of(host)));
+        MenuItem replace = item(WizardKind.REPLACE_HOST, Optional.empty(), Optional.of(host));
+        replace.setText(gate.labelOfNode(WizardKind.REPLACE_HOST));
+        return List.of(item(WizardKind.MAINTENANCE, Optional.empty(), Optional.of(host)), replace);
     }
 
     /** The wizards for a node's context menu. */

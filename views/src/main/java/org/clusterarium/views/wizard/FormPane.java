@@ -170,6 +170,12 @@ public final class FormPane extends VBox {
         return sentence;
     }
 
+    /** Adds a sentence with room for an error below it, for errors that belong to no single field. */
+    public void outcome(String name, String key) {
+        Label sentence = note(key);
+        put(name, sentence, sentence);
+    }
+
     /** A sentence that is there only while a condition holds. */
     public Label sentence(String key, ObservableValue<Boolean> condition) {
         Label sentence = sentence(key);

@@ -241,6 +241,7 @@ public final class PlanWords {
             case Risk.OnlySlotLeaves(var node) -> of(node);
             case Risk.SilentReplicaFollows(var replica) -> of(replica);
             case Risk.SpareMigrates(var master) -> of(master);
+            case Risk.FewerCopies(var masters) -> of(masters);
             case Risk.KeysLeftBehind(var node, var slots) -> of(node, slots);
             case Risk.SlotsInherited(var node, var slots, var failed) -> of(node, slots, failed);
             case Risk.KeysInTheWay(var target, var slots) -> of(target, slots);

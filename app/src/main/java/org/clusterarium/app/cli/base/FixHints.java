@@ -9,6 +9,7 @@ import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.FixObstacle;
+import org.clusterarium.model.plan.LayoutPlanner;
 import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -41,6 +42,9 @@ public final class FixHints {
     private static final String FOLLOW =
             "cluster replicate NEW OLD OLD --master-id NEW lets the old master follow, with the address of each";
 
+    private static final String SPREAD =
+            "cluster spread exchanges replicas and moves masters, as far as the hosts allow";
+
     private FixHints() {}
 
     /**
@@ -50,6 +54,7 @@ public final class FixHints {
      */
     public static Optional<String> of(Finding finding, ClusterTopology servers) {
         return switch (finding) {
+            case PlacementFinding f when LayoutPlanner.repairs(f, servers) -> Optional.of(SPREAD);
             case MembershipFinding.NoMajority f -> Optional.of(TAKE_OVER);
             case SlotFinding.SlotsOfFailedOwner f ->
                 Optional.of(canBeReplaced(f.owner(), servers) ? TAKE_OVER : GIVE_UP);

@@ -30,6 +30,7 @@ import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
+import org.clusterarium.model.plan.LayoutPlanner;
 import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
@@ -168,7 +169,11 @@ public final class FixCommand extends OperationCommand.Throttled {
         }
         return HealthCheck.check(planned.survey().observation()).stream()
                 .filter(finding -> finding.state().mayBeOutage()
-                        || finding instanceof ReplicationFinding && finding.state() == HealthState.AT_RISK)
+                        || (finding instanceof ReplicationFinding
+                                        || LayoutPlanner.repairs(
+                                                finding,
+                                                planned.survey().picture().topology()))
+                                && finding.state() == HealthState.AT_RISK)
                 .toList();
     }
 

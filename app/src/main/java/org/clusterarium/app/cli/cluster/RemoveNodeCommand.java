@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
-import org.clusterarium.app.cli.base.Verdicts;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.cli.operation.SlotMoveCommand;
 import org.clusterarium.app.engine.operation.run.StoredFactsReader.AbsentReplicas;
@@ -15,10 +13,6 @@ import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
-import org.clusterarium.model.text.Failures;
-import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,9 +43,6 @@ public final class RemoveNodeCommand extends SlotMoveCommand {
     @Option(names = "--shutdown", description = "Stop its process at the end.")
     private boolean shutdown;
 
-    /** The named servers that no server lists, so that only this program has to forget them. */
-    private List<String> onlyRemembered = List.of();
-
     @Override
     protected ConnectionRequest servers() {
         return request(words.size() == 1 ? seedsBeforeNode(words) : words.subList(0, words.size() - named().size()));
@@ -70,7 +61,8 @@ public final class RemoveNodeCommand extends SlotMoveCommand {
     @Override
     protected PreviewedPlan plan(Surveyed cluster) {
         AbsentReplicas absent = cluster.session().absentReplicas(environment.knownServers());
-        onlyRemembered = named().stream()
+        // no server lists these, so only this program has to forget them
+        List<String> onlyRemembered = named().stream()
                 .distinct()
                 .filter(one -> absent.silent().contains(one) || absent.masters().contains(one))
                 .toList();
@@ -95,35 +87,6 @@ public final class RemoveNodeCommand extends SlotMoveCommand {
 
     @Override
     protected int perform(Session session, PreviewedPlan planned) throws IOException {
-        int exit = super.perform(session, planned);
-        if (Verdicts.isOk(exit) && !dryRun) {
-            dropSeeds(session, planned);
-        }
-        return exit;
-    }
-
-    private void dropSeeds(Session session, PreviewedPlan planned) {
-        ClusterTopology before = planned.survey().picture().topology();
-        Function<ClusterNode, NodeAddress> reachable = node ->
-                session.gateway().routes().reachable(node.id(), node.address()).withoutBus();
-        List<NodeAddress> removed = named().stream()
-                .map(named -> onlyRemembered.contains(named)
-                        ? address(named).withoutBus()
-                        : reachable.apply(
-                                before.node(session.node(named, before)).orElseThrow()))
-                .toList();
-        List<NodeAddress> remaining = before.nodes().stream()
-                .filter(ClusterNode::isUsable)
-                .map(reachable)
-                .filter(address -> !removed.contains(address))
-                .toList();
-        try {
-            for (NodeAddress seed : removed) {
-                environment.dropSeed(
-                        seed, remaining, environment.settings(servers()).ssh());
-            }
-        } catch (IOException e) {
-            console.warn("the node is removed, but a saved connection still names it: " + Failures.message(e));
-        }
+        return dropSeeds(super.perform(session, planned), session, planned);
     }
 }

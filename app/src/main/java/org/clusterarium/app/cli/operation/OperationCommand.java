@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.app.cli.base.ServerCommand;
+import org.clusterarium.app.cli.base.Verdicts;
 import org.clusterarium.app.engine.connect.ClusterLock;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
@@ -39,6 +40,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Harm;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -285,6 +287,18 @@ public abstract class OperationCommand extends ServerCommand {
                 return execute(session, planned, lock, untilBegun);
             }
         }
+    }
+
+    /** Takes the servers that a plan has removed out of the saved connections, and returns the exit code of that plan. */
+    protected final int dropSeeds(int exit, Session session, PreviewedPlan planned) {
+        if (Verdicts.isOk(exit) && !dryRun) {
+            try {
+                RemovedSeeds.drop(environment, environment.settings(servers()).ssh(), session, planned);
+            } catch (IOException e) {
+                console.warn("the node is removed, but a saved connection still names it: " + Failures.message(e));
+            }
+        }
+        return exit;
     }
 
     /** Refuses if another program is changing slots or members. */

@@ -18,6 +18,7 @@ import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.LayoutPlanner;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.Capability;
@@ -65,6 +66,7 @@ public final class AddNodeViewModel extends WizardRequest {
     private final BooleanProperty canStartSentinel = new SimpleBooleanProperty();
     private final Optional<String> wantedHost;
     private final Optional<NodeId> wantedMaster;
+    private boolean hasRole;
     private Optional<LabHosts> lab = Optional.empty();
     private Optional<EmptyNode> candidate = Optional.empty();
     private Optional<NodeAddress> sentinel = Optional.empty();
@@ -77,7 +79,7 @@ public final class AddNodeViewModel extends WizardRequest {
         this(wantedMaster.map(any -> Role.REPLICA_OF_CHOSEN), wantedMaster, wantedHost, language);
     }
 
-    /** Creates the wizard with the role of a master chosen, whichever role the user chose last time. */
+    /** Creates the wizard with the role of a master chosen, whatever the cluster lacks. */
     public static AddNodeViewModel ofMaster(Locale language) {
         return new AddNodeViewModel(Optional.of(Role.MASTER), Optional.empty(), Optional.empty(), language);
     }
@@ -91,7 +93,8 @@ public final class AddNodeViewModel extends WizardRequest {
         master = new NodeChoice(wantedMaster);
         watch(this::forgetNode, address, source, host, kind);
         watch(role, rebalance, master.value());
-        wantedRole.ifPresentOrElse(role::set, () -> remember(role, Role::valueOf));
+        wantedRole.ifPresent(role::set);
+        hasRole = wantedRole.isPresent();
         kind.subscribe((before, after) -> lab.ifPresent(this::offer));
     }
 
@@ -109,6 +112,10 @@ public final class AddNodeViewModel extends WizardRequest {
             lab.ifPresent(this::offer);
         }
         canStartSentinel.set(lab.isPresent() && !surveyed.picture().topology().has(Capability.BUS));
+        if (!hasRole) {
+            role.set(LayoutPlanner.lacksReplica(surveyed.picture()) ? Role.REPLICA_OF_POOREST : Role.MASTER);
+            hasRole = true;
+        }
         if (!roles().contains(role.get())) {
             role.set(Role.REPLICA_OF_POOREST);
         }

@@ -25,6 +25,11 @@ import org.clusterarium.views.wizard.backup.BackupViewModel;
 import org.clusterarium.views.wizard.create.CreateViewModel;
 import org.clusterarium.views.wizard.failover.FailoverViewModel;
 import org.clusterarium.views.wizard.importing.ImportViewModel;
+import org.clusterarium.views.wizard.layout.AddShardViewModel;
+import org.clusterarium.views.wizard.layout.NewServers;
+import org.clusterarium.views.wizard.layout.RemoveShardViewModel;
+import org.clusterarium.views.wizard.layout.ReplaceHostViewModel;
+import org.clusterarium.views.wizard.layout.SpreadViewModel;
 import org.clusterarium.views.wizard.maintenance.MaintenanceViewModel;
 import org.clusterarium.views.wizard.rebalance.RebalanceViewModel;
 import org.clusterarium.views.wizard.removenode.RemoveNodeViewModel;
@@ -60,6 +65,10 @@ public final class WizardForms {
             case CreateViewModel create -> forms.create(create);
             case AddNodeViewModel add -> forms.addNode(add);
             case RemoveNodeViewModel remove -> forms.removeNode(remove);
+            case AddShardViewModel add -> forms.addShard(add);
+            case RemoveShardViewModel remove -> forms.form.node("master", remove.master());
+            case ReplaceHostViewModel replace -> forms.replaceHost(replace);
+            case SpreadViewModel _ -> forms.form.outcome("result", "explain.plan");
             case ReshardViewModel reshard -> forms.reshard(reshard);
             case RebalanceViewModel rebalance -> forms.rebalance(rebalance);
             case FailoverViewModel failover -> forms.failover(failover);
@@ -145,6 +154,38 @@ public final class WizardForms {
             form.sentence(
                     "explain." + outcome, request.outcome().map(outcome::equals).orElse(false));
         }
+    }
+
+    private void addShard(AddShardViewModel request) {
+        if (isFirstPage) {
+            newServers(request.servers());
+        }
+        form.outcome("result", "explain.plan");
+    }
+
+    private void replaceHost(ReplaceHostViewModel request) {
+        if (isFirstPage) {
+            ComboBox<String> host = form.add("host", new ComboBox<>());
+            host.setMaxWidth(Double.MAX_VALUE);
+            host.valueProperty().bindBidirectional(request.host());
+            request.hosts().subscribe(names -> {
+                String chosen = request.host().get();
+                host.getItems().setAll(names);
+                host.setValue(chosen);
+            });
+            newServers(request.servers());
+            form.text("sentinels", request.servers().sentinels());
+            form.showFieldWhile("sentinels", request.asksForSentinels());
+        }
+        form.outcome("result", "explain.plan");
+    }
+
+    private void newServers(NewServers servers) {
+        ObservableValue<Boolean> isTyped = servers.isLab().map(isLab -> !isLab);
+        form.text("addresses", new FormArea(), servers.addresses()).setPrefRowCount(ADDRESS_LINES / 2);
+        form.showFieldWhile("addresses", isTyped);
+        form.sentence("explain.addresses", isTyped);
+        form.sentence("explain.lab", servers.isLab());
     }
 
     private void reshard(ReshardViewModel request) {

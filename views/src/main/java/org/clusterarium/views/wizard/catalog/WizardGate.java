@@ -42,9 +42,9 @@ public final class WizardGate {
         return obstacle(kind).map(why -> texts.get("blocked", name(kind), why)).orElseGet(() -> name(kind));
     }
 
-    /** The label of a wizard in the menu of the node that it is about. */
+    /** The label of a wizard in the menu of the node or host that it is about. */
     public String labelOfNode(WizardKind kind) {
-        String name = kind == WizardKind.REMOVE_NODE ? texts.get("name.REMOVE_NODE.this") : name(kind);
+        String name = texts.has("name." + kind + ".this") ? texts.get("name." + kind + ".this") : name(kind);
         return obstacle(kind).map(why -> texts.get("blocked", name, why)).orElse(name);
     }
 
@@ -67,7 +67,7 @@ public final class WizardGate {
     public Optional<String> notOffered(WizardKind kind) {
         // outside a cluster, a provider hides the replicas that all these wizards work with
         boolean needsOwnHosts = moment.snapshot().get().topology().has(Capability.BUS)
-                ? kind == WizardKind.MAINTENANCE
+                ? kind == WizardKind.MAINTENANCE || kind == WizardKind.REPLACE_HOST
                 : fits(kind) && kind != WizardKind.BACKUP;
         return health.get()
                 .flatMap(Health::otherProduct)

@@ -11,6 +11,9 @@ public enum WizardKind {
     CREATE(0, Set.of(Capability.SLOTS), "cluster|addslotsrange", "cluster|meet", "cluster|replicate"),
     ADD_NODE(1, Set.of(), "cluster|meet", "cluster|replicate"),
     REMOVE_NODE(2, Set.of(), "cluster|forget", "cluster|reset"),
+    ADD_SHARD(1, Set.of(Capability.SLOTS), "cluster|meet", "cluster|replicate", "cluster|setslot", "migrate"),
+    REMOVE_SHARD(2, Set.of(Capability.SLOTS), "cluster|setslot", "migrate", "cluster|forget", "cluster|reset"),
+    REPLACE_HOST(0, Set.of(), "cluster|meet", "cluster|replicate", "cluster|failover", "cluster|forget"),
     RESHARD(
             2,
             Set.of(Capability.SLOTS),
@@ -30,6 +33,7 @@ public enum WizardKind {
     FAILOVER(1, Set.of(), "cluster|failover"),
     MAINTENANCE(1, Set.of(), "cluster|failover"),
     REPLICATE(2, Set.of(), "cluster|replicate"),
+    SPREAD(2, Set.of(Capability.SLOTS), "cluster|replicate", "cluster|failover"),
     IMPORT(1, Set.of(Capability.SLOTS)),
     BACKUP(1, Set.of(), "sync"),
     RESTORE(1, Set.of(Capability.SLOTS), "msetnx", "restore-asking");
@@ -54,9 +58,9 @@ public enum WizardKind {
 
     public Group group() {
         return switch (this) {
-            case CREATE, ADD_NODE, REMOVE_NODE -> Group.NODES;
+            case CREATE, ADD_NODE, REMOVE_NODE, ADD_SHARD, REMOVE_SHARD, REPLACE_HOST -> Group.NODES;
             case RESHARD, REBALANCE -> Group.SLOTS;
-            case FAILOVER, MAINTENANCE, REPLICATE -> Group.ROLES;
+            case FAILOVER, MAINTENANCE, REPLICATE, SPREAD -> Group.ROLES;
             case IMPORT, BACKUP, RESTORE -> Group.DATA;
         };
     }

@@ -24,13 +24,15 @@ class AddNodeViewModelTest {
     private final WizardBench bench = new WizardBench();
 
     @Test
-    void aNodeThatAnswersIsAddedAsTheReplicaThatIsNeededMost() {
+    void aHealthyClusterIsOfferedAMasterButCanGetAReplica() {
         bench.operations().offering(NEWCOMER);
         AddNodeViewModel request = bench.open(make(WizardKind.ADD_NODE, Optional.empty(), AddNodeViewModel.class));
         request.source().set(AddNodeViewModel.Source.OWN_SERVER);
         request.address().set("10.0.0.9:7009");
         bench.frame().next();
         assertThat(bench.frame().page().get()).isEqualTo(1);
+        assertThat(request.role().get()).isEqualTo(AddNodeViewModel.Role.MASTER);
+        request.role().set(AddNodeViewModel.Role.REPLICA_OF_POOREST);
         assertThat(bench.plan().steps())
                 .anyMatch(step -> step instanceof PlanStep.Replicate replicate
                         && replicate.node().equals(NEWCOMER.id()));

@@ -45,10 +45,14 @@ record PreferStep(SentinelStep.Prefer step) implements Step {
 
     private boolean isKnownToSentinels(StepIo io) {
         String replica = io.context().addressOf(step.replica()).hostAndPort();
+        // Sentinels learn of a server that has just joined up to ten seconds late
+        boolean isNew = io.context().before().node(step.replica()).isEmpty();
         return io.askEach(step.sentinels(), NodeCommand.of("SENTINEL", "SLAVES", step.name())).stream()
                 .filter(NodeReply.Array.class::isInstance)
-                .flatMap(reply -> SentinelReplyParser.replicas(reply).stream())
-                .filter(one -> one.instance().address().hostAndPort().equals(replica))
-                .allMatch(one -> one.priority() == step.priority());
+                .allMatch(reply -> SentinelReplyParser.replicas(reply).stream()
+                        .filter(one -> one.instance().address().hostAndPort().equals(replica))
+                        .map(one -> one.priority() == step.priority())
+                        .reduce(Boolean::logicalAnd)
+                        .orElse(!isNew));
     }
 }

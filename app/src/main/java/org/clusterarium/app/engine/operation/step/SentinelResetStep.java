@@ -57,6 +57,9 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
         context.before()
                 .node(AddressId.of(master.instance().address()))
                 .filter(ClusterNode::isReplica)
+                .filter(node -> context.plan().steps().stream()
+                        .noneMatch(step -> step instanceof SentinelStep.FailOver planned
+                                && planned.replica().equals(node.id())))
                 .ifPresent(promoted -> {
                     throw new RefusedException(Drift.ROLE_CHANGED, promoted.id());
                 });
