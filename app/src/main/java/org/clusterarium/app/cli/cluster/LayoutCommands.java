@@ -2,6 +2,7 @@ package org.clusterarium.app.cli.cluster;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.OperationCommand.Surveyed;
@@ -13,6 +14,7 @@ import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.HostReplacement;
 import org.clusterarium.model.plan.LayoutPlanner;
+import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.topology.NodeAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -127,6 +129,21 @@ public final class LayoutCommands {
 
         @Option(names = "--shutdown", description = SHUTDOWN + " Servers outside a cluster are always stopped.")
         private boolean shutdown;
+
+        @Option(
+                names = "--forget-servers",
+                description =
+                        "Let the Sentinels forget dead servers that would start again as masters. Use it if they are gone for good.")
+        private boolean forgetsServers;
+
+        @Override
+        protected Set<Harm> accepted() {
+            Set<Harm> accepted = super.accepted();
+            if (forgetsServers) {
+                accepted.add(Harm.FORGET_SERVERS);
+            }
+            return accepted;
+        }
 
         @Override
         protected ConnectionRequest servers() {

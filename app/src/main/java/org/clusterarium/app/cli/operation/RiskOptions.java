@@ -72,7 +72,8 @@ final class RiskOptions {
                     case LOSE_WRITES -> "--lose-writes does it all the same.";
                     case EVICT -> "--evict does it all the same.";
                     case BIG_KEYS -> "--big-keys moves it all the same.";
-                    case FORGET_SERVERS -> "if it is gone for good, run sentinel reset --forget-servers.";
+                    case FORGET_SERVERS ->
+                        "if it is gone for good, run sentinel reset --forget-servers. replace-host has that option too.";
                 };
     }
 }

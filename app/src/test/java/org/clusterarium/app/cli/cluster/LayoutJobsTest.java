@@ -47,7 +47,7 @@ class LayoutJobsTest {
         List<RedisProcess> all = Stream.concat(old.stream(), added.stream()).toList();
         String seed = site.balancer(old.subList(1, 3)).hostAndPort();
         String machine = together("new", added);
-        try (NumberedWriter writer = new NumberedWriter(all)) {
+        try (NumberedWriter writer = new NumberedWriter(site, List.of(old.get(1)), all)) {
             run("cluster add-shard " + seed + " --with " + at(added.get(0)) + "," + at(added.get(1)) + machine
                     + " --yes");
             awaitHealthy("cluster check " + seed + machine);
@@ -67,7 +67,7 @@ class LayoutJobsTest {
         List<RedisProcess> all = Stream.concat(old.stream(), Stream.of(added)).toList();
         String seed = site.balancer(old.subList(1, 3)).hostAndPort();
         String machine = together("shared", List.of(old.get(0), old.get(3)));
-        try (NumberedWriter writer = new NumberedWriter(all)) {
+        try (NumberedWriter writer = new NumberedWriter(site, List.of(old.get(1)), all)) {
             run("cluster spread " + seed + machine + " --yes");
             assertThat(commands.out()).contains("one shard at a time", "cluster-allow-replica-migration");
             awaitHealthy("cluster check " + seed + machine);
@@ -98,7 +98,7 @@ class LayoutJobsTest {
         Await.until(
                 "the replica has taken over",
                 () -> old.get(3).ask("INFO", "replication").contains("role:master"));
-        try (NumberedWriter writer = new NumberedWriter(all)) {
+        try (NumberedWriter writer = new NumberedWriter(site, List.of(old.get(1)), all)) {
             run("cluster replace-host " + seed + " --host " + TestNames.host(1) + " --with " + at(added) + " --yes");
 
             assertThat(writer.lostAt(all)).isEmpty();
@@ -125,7 +125,7 @@ class LayoutJobsTest {
                             .allMatch(sentinel ->
                                     sentinel.ask("INFO", "sentinel").contains("status=ok,address=" + at(replica))));
         }
-        try (NumberedWriter writer = new NumberedWriter(List.of(master, replica))) {
+        try (NumberedWriter writer = new NumberedWriter(site, List.of(master, replica), List.of())) {
             run("cluster replace-host " + seed + " --host " + TestNames.host(1) + " --with " + at(added)
                     + " --forget-servers --yes");
 
