@@ -175,6 +175,10 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
 
     /** Creates the command with this name. It is no switch expression, because Java would load the classes of all commands to verify their type. */
     private static Object command(String name) {
+        return name.startsWith("cluster ") ? clusterCommand(name) : otherCommand(name);
+    }
+
+    private static Object clusterCommand(String name) {
         Object command;
         switch (name) {
             case "cluster check" -> command = new CheckCommand();
@@ -209,6 +213,14 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
             case "cluster plan" -> command = new PlanCommands.Show();
             case "cluster apply" -> command = new PlanCommands.Apply();
             case "cluster resume" -> command = new ResumeCommand();
+            default -> throw new IllegalArgumentException(name);
+        }
+        return command;
+    }
+
+    private static Object otherCommand(String name) {
+        Object command;
+        switch (name) {
             case "sentinel check" -> command = new SentinelCheckCommand();
             case "sentinel info" -> command = new SentinelCheckCommand.Info();
             case "sentinel failover" -> command = new SentinelCommand.Failover();

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
@@ -50,10 +51,25 @@ final class LayoutSteps {
                 copies(shards));
         Set<NodeId> pinned = mayMigrate(moves);
         pinned.forEach(node -> plan.add(ReplicaMigration.forbid(node)));
-        moves.forEach(this::sync);
+        if (picture.topology().has(Capability.BUS)) {
+            moves.forEach(this::sync);
+        } else {
+            syncAroundFailovers(moves);
+        }
         pinned.forEach(node -> plan.add(ReplicaMigration.allow(node)));
         moveSlots();
         goal.masters().forEach(this::failOver);
+    }
+
+    /** Sentinels find a new replica up to ten seconds late, and would leave it at the old master. So only a future master syncs before the failover. */
+    private void syncAroundFailovers(List<SyncOrder.Move> moves) {
+        moves.stream()
+                .filter(move -> goal.masters().containsValue(move.server()))
+                .forEach(this::sync);
+        goal.masters().forEach(this::failOver);
+        moves.stream()
+                .filter(move -> !goal.masters().containsValue(move.server()))
+                .forEach(this::sync);
     }
 
     private void sync(SyncOrder.Move move) {

@@ -7,10 +7,9 @@ import java.util.Optional;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.wizard.WizardBench;
-import org.clusterarium.views.wizard.WizardDraft;
 import org.junit.jupiter.api.Test;
 
-class LayoutWizardsTest {
+class RemoveShardViewModelTest {
     private final WizardBench bench = new WizardBench();
 
     @Test
@@ -20,20 +19,5 @@ class LayoutWizardsTest {
         assertThat(bench.plan().leavingNodes().map(Plan.PlannedNode::id))
                 .hasSize(2)
                 .startsWith(SampleDeployment.HOST01_6382);
-    }
-
-    @Test
-    void aSoundClusterHasNothingToSpread() {
-        bench.open(new SpreadViewModel(Locale.ENGLISH));
-
-        assertThat(bench.frame().currentPreview().get().draft()).isInstanceOf(WizardDraft.NoChange.class);
-    }
-
-    @Test
-    void aLabThatStartsNoServerSaysSo() {
-        bench.open(new ReplaceHostViewModel(Optional.of("host02"), Locale.ENGLISH));
-        bench.frame().next();
-
-        assertThat(bench.problem()).isEqualTo("result: This lab starts no further nodes");
     }
 }
