@@ -10,6 +10,7 @@ import org.clusterarium.app.support.Commands;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.ProductionServers;
 import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestNames;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.AfterEach;
@@ -113,6 +114,8 @@ class LayoutJobsTest {
         RedisProcess master = site.server(1);
         RedisProcess replica = site.replica(2, master);
         List<RedisProcess> sentinels = site.sentinels(4, master);
+        // the fourth Sentinel is that of the new host, which its own file has set up
+        sentinels.forEach(sentinel -> sentinel.ask("SENTINEL", "SET", TestDeployment.MASTER_NAME, "quorum", "2"));
         RedisProcess added = site.server(4);
         String seed = at(sentinels.get(1));
         if (isDead) {
