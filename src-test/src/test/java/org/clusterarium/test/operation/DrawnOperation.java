@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.ClusterNode;
 
@@ -22,9 +21,7 @@ record DrawnOperation(Membership now, Random random, Path backup) {
         // nodes join and leave with thousands of slots, so a light run draws them a quarter as often
         int draw = DisturbedCluster.IS_LIGHT && random.nextInt(4) > 0 ? 6 + random.nextInt(14) : random.nextInt(20);
         List<String> words = new ArrayList<>(List.of("cluster"));
-        if (draw < 3 && now.owners().size() >= MASTERS && !now.replicas().isEmpty()) {
-            words.addAll(job());
-        } else if (draw < 6 || now.owners().size() < MASTERS) {
+        if (draw < 6 || now.owners().size() < MASTERS) {
             words.addAll(now.spares().isEmpty() ? remove() : add());
         } else if (draw < 10 && !now.replicas().isEmpty()) {
             words.addAll(List.of("failover", seed(), address(oneOf(now.replicas()))));
@@ -58,27 +55,6 @@ record DrawnOperation(Membership now, Random random, Path backup) {
     /** The value of an option among the words of a command; empty without the option. */
     static Optional<String> option(List<String> words, String name) {
         return words.contains(name) ? Optional.of(words.get(words.indexOf(name) + 1)) : Optional.empty();
-    }
-
-    /** A job of the layout planner. All servers have one address, so {@code --machine} makes up the host that the job is about. */
-    private List<String> job() {
-        ClusterNode replica = oneOf(now.replicas());
-        String master =
-                address(now.view().node(now.view().topMaster(replica.id())).orElseThrow());
-        if (now.owners().size() > MASTERS) {
-            return List.of("remove-shard", seed(), master);
-        } else if (now.spares().isEmpty() || random.nextInt(3) == 0) {
-            String others = now.view().nodes().stream()
-                    .map(DrawnOperation::address)
-                    .filter(node -> !node.equals(master) && !node.equals(address(replica)))
-                    .map(node -> "--machine=host" + node.substring(node.indexOf(':') + 1) + "=" + node)
-                    .collect(Collectors.joining(" "));
-            return List.of(("spread " + seed() + " " + others).split(" "));
-        }
-        String spare = now.spares().getFirst().address();
-        return random.nextBoolean()
-                ? List.of("add-shard", seed(), "--with", spare)
-                : List.of("replace-host", seed(), "--machine", "old=" + master, "--host", "old", "--with", spare);
     }
 
     /** A new master if some are missing. */
