@@ -119,12 +119,13 @@ final class DisturbedCluster implements AutoCloseable {
     }
 
     /** Draws an operation, its method and its distance. The client avoids what the atomic migration is known to lose. */
-    private List<String> draw(Disturbance disturbance, Membership now, Random random) throws IOException {
+    private List<String> draw(Disturbance disturbance, Membership now, Random random, boolean isJob)
+            throws IOException {
         DrawnOperation drawn = new DrawnOperation(now, random, folder.resolve("backup"));
         List<String> words = new ArrayList<>(List.of(
                 upgrade.isPresent()
                         ? upgrade.get().words(owner())
-                        : disturbance.needsMove() ? drawn.wordsOfMove() : drawn.words()));
+                        : disturbance.needsMove() ? drawn.wordsOfMove() : isJob ? drawn.wordsOfJob() : drawn.words()));
         boolean isAtomic = random.nextInt(4) == 0
                 && hasAtomicMoves
                 && !disturbance.needsMove()
@@ -150,12 +151,12 @@ final class DisturbedCluster implements AutoCloseable {
     }
 
     /** One operation with its disturbance, a way out, and all that must be true afterwards. */
-    void round(int number) throws IOException {
+    void round(int number, boolean isJob) throws IOException {
         Random random = new Random(seed + number * 7_919L);
         Membership now = Membership.of(servers.nodes());
         now.renewSpares();
         Disturbance disturbance = Disturbance.drawn(random, upgrade.isPresent());
-        List<String> words = draw(disturbance, now, random);
+        List<String> words = draw(disturbance, now, random, isJob);
         story.begin(number, onItsWay(words));
         disturbance.prepare(now, words);
         WarmProgram.Run run = program.start(disturbance.befallsProgram(), onItsWay(words));

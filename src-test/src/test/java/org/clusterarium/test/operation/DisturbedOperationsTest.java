@@ -82,6 +82,16 @@ class DisturbedOperationsTest {
 
     @Test
     void nothingIsLostHoweverOperationsAreDisturbed() throws Exception {
+        disturbAll(false);
+    }
+
+    @Test
+    @Tag("nightly")
+    void nothingIsLostHoweverWholeJobsAreDisturbed() throws Exception {
+        disturbAll(true);
+    }
+
+    private void disturbAll(boolean drawsJobs) throws Exception {
         List<Setting> settings = Stream.of(Setting.values())
                 .filter(setting -> !isUsual || Setting.DEFAULT.contains(setting))
                 .filter(setting -> List.of(
@@ -92,7 +102,7 @@ class DisturbedOperationsTest {
         List<String> failures = new ArrayList<>();
         try (ExecutorService pool = Executors.newFixedThreadPool(settings.size())) {
             List<Future<List<String>>> all = settings.stream()
-                    .map(setting -> pool.submit(() -> disturb(setting, first + count / settings.size())))
+                    .map(setting -> pool.submit(() -> disturb(setting, first + count / settings.size(), drawsJobs)))
                     .toList();
             for (Future<List<String>> one : all) {
                 failures.addAll(one.get());
@@ -102,7 +112,7 @@ class DisturbedOperationsTest {
     }
 
     /** Goes on with a new cluster after a failure; returns what failed. */
-    private List<String> disturb(Setting setting, int end) throws IOException {
+    private List<String> disturb(Setting setting, int end, boolean drawsJobs) throws IOException {
         List<String> failures = new ArrayList<>();
         long begin = System.nanoTime();
         long writes = 0;
@@ -117,7 +127,7 @@ class DisturbedOperationsTest {
                     cluster.start();
                     int last = setting.upgrade.isPresent() ? round + 1 : end;
                     while (round < last && !cluster.isSpoiled()) {
-                        cluster.round(round++);
+                        cluster.round(round++, drawsJobs);
                         if (Boolean.getBoolean("disturb.tell")) {
                             System.out.println(story.last());
                         }

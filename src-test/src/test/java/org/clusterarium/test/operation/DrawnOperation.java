@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.ClusterNode;
 
@@ -55,6 +56,36 @@ record DrawnOperation(Membership now, Random random, Path backup) {
     /** The value of an option among the words of a command; empty without the option. */
     static Optional<String> option(List<String> words, String name) {
         return words.contains(name) ? Optional.of(words.get(words.indexOf(name) + 1)) : Optional.empty();
+    }
+
+    /** A job of the layout planner, if the cluster is fit for one. */
+    String[] wordsOfJob() {
+        return now.owners().size() < MASTERS || now.replicas().isEmpty()
+                ? words()
+                : Stream.of(List.of("cluster"), job(), List.of("--yes"))
+                        .flatMap(List::stream)
+                        .toArray(String[]::new);
+    }
+
+    /** All servers have one address, so {@code --machine} makes up the host that the job is about. */
+    private List<String> job() {
+        ClusterNode replica = oneOf(now.replicas());
+        String master =
+                address(now.view().node(now.view().topMaster(replica.id())).orElseThrow());
+        if (now.owners().size() > MASTERS) {
+            return List.of("remove-shard", seed(), master);
+        } else if (now.spares().isEmpty() || random.nextInt(3) == 0) {
+            String others = now.view().nodes().stream()
+                    .map(DrawnOperation::address)
+                    .filter(node -> !node.equals(master) && !node.equals(address(replica)))
+                    .map(node -> "--machine=host" + node.substring(node.indexOf(':') + 1) + "=" + node)
+                    .collect(Collectors.joining(" "));
+            return List.of(("spread " + seed() + " " + others).split(" "));
+        }
+        String spare = now.spares().getFirst().address();
+        return random.nextBoolean()
+                ? List.of("add-shard", seed(), "--with", spare)
+                : List.of("replace-host", seed(), "--machine", "old=" + master, "--host", "old", "--with", spare);
     }
 
     /** A new master if some are missing. */
