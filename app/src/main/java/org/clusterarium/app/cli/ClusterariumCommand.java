@@ -16,6 +16,7 @@ import org.clusterarium.app.cli.cluster.BackupCommands;
 import org.clusterarium.app.cli.cluster.CallCommand;
 import org.clusterarium.app.cli.cluster.CheckCommand;
 import org.clusterarium.app.cli.cluster.CreateCommand;
+import org.clusterarium.app.cli.cluster.CredentialCommands;
 import org.clusterarium.app.cli.cluster.FailoverCommand;
 import org.clusterarium.app.cli.cluster.FixCommand;
 import org.clusterarium.app.cli.cluster.ImportCommand;
@@ -131,7 +132,8 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
                 group(
                         name,
                         "check info call slowlog clients config latency key keys hotkeys create fix reshard rebalance add-node remove-node replicate failover"
-                                + " add-shard remove-shard replace-host spread maintenance set-timeout set-config edit-key import backup restore plan apply resume",
+                                + " add-shard remove-shard replace-host spread maintenance set-timeout set-config"
+                                + " change-password reload-certificates edit-key import backup restore plan apply resume",
                         words,
                         "Checks, creates, changes and repairs clusters.",
                         "Options have the same names as in redis-cli. The password comes from REDISCLI_AUTH.");
@@ -205,6 +207,8 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
             case "cluster failover" -> command = new FailoverCommand();
             case "cluster maintenance" -> command = new MaintenanceCommand();
             case "cluster set-timeout" -> command = new SetTimeoutCommand();
+            case "cluster change-password" -> command = new CredentialCommands.ChangePassword();
+            case "cluster reload-certificates" -> command = new CredentialCommands.ReloadCertificates();
             case "cluster set-config" -> command = new SetConfigCommand();
             case "cluster edit-key" -> command = new EditKeyCommand();
             case "cluster import" -> command = new ImportCommand();

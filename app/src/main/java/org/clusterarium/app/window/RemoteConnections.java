@@ -185,10 +185,12 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     private void open(ConnectionSettings settings, Secrets secrets, boolean save, Consumer<Deployment> show) {
         threads.execute(() -> {
             end(settings.name()).join();
+            Optional<NodeSecret> login = NodeSecret.ofServers(settings, secrets.servers())
+                    .map(own -> keep(own, settings.name(), Secrets.Purpose.SERVERS));
             RemoteSession session = Sessions.watch(
                     settings,
-                    servers(settings, secrets),
-                    sentinels(settings, secrets),
+                    node -> login,
+                    sentinels(settings, secrets).map(own -> keep(own, settings.name(), Secrets.Purpose.SENTINELS)),
                     tunnel(settings, secrets),
                     access.audit(settings),
                     Optional.of(place -> OperationService.on(place, access.journals())));
@@ -415,5 +417,15 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         threads.shutdown();
         writing.close();
         recorder.close();
+    }
+
+    /** Lets the saved connection follow a change of its password. */
+    private NodeSecret keep(NodeSecret login, String name, Secrets.Purpose purpose) {
+        return login.keptBy((old, next) -> {
+            synchronized (this) {
+                inUse.computeIfPresent(name, (same, before) -> before.with(purpose, next));
+            }
+            keychain.join().replace(name, purpose, old, next);
+        });
     }
 }

@@ -62,4 +62,13 @@ public sealed interface ConfigurationFinding extends Finding {
             nodes = List.copyOf(nodes);
         }
     }
+
+    /** The TLS certificates of these servers end on one day, which is at most 30 days away. */
+    @Judgement(area = Area.CONFIGURATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
+    @WireName("CertificateEnds")
+    record CertificateEnds(List<NodeId> nodes, String lastDay) implements ConfigurationFinding {
+        public CertificateEnds {
+            nodes = List.copyOf(nodes);
+        }
+    }
 }

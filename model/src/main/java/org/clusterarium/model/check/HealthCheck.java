@@ -67,6 +67,7 @@ public final class HealthCheck {
             findings.add(new ReplicationFinding.RaftCluster());
         }
         findings.addAll(WriteCheck.check(observation, merged));
+        findings.addAll(CertificateCheck.check(observation.facts()));
         findings.addAll(PlacementCheck.check(merged, observation));
         if (merged.has(Capability.SLOTS)) {
             findings.addAll(ShardLoads.check(observation, merged));

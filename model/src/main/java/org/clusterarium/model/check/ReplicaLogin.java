@@ -162,4 +162,12 @@ public record ReplicaLogin(Optional<String> sent, Optional<String> accepted, Set
                 .map(login -> login.substring(user.length() + 1))
                 .collect(Collectors.toUnmodifiableSet());
     }
+
+    /** Whether it is known that this user is missing, is off, or needs no password. Servers before 6.0 have no users. */
+    public boolean lacksPasswordOf(String user) {
+        return accepted.filter(logins -> !logins.equals(ANY))
+                .map(logins -> passwordsOf(user, Map.of(ACCEPTED, logins)))
+                .filter(labels -> labels.stream().noneMatch(SecretLabels::isLabel))
+                .isPresent();
+    }
 }

@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.ServerCertificate;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
@@ -58,6 +59,7 @@ public record ServerState(
      * @param logins of the users that clients can log in as
      * @param replicaLogin of the server itself at a master
      * @param endpoint to which clients of this cluster node are sent; empty if it needs no check
+     * @param certificate empty without TLS
      */
     public record Probes(
             long maxMemoryBytes,
@@ -70,7 +72,8 @@ public record ServerState(
             UserLogins logins,
             ReplicaLogin replicaLogin,
             Optional<ClientEndpoint> endpoint,
-            ClusterSettings cluster) {
+            ClusterSettings cluster,
+            Optional<ServerCertificate> certificate) {
         public Probes {
             obstacles = Set.copyOf(obstacles);
         }

@@ -43,9 +43,12 @@ public final class AclRights {
 
     /** A command for each right, for ACL DRYRUN. It is not executed, so only the number of arguments must be right. */
     private static final Map<String, String> DRYRUN_COMMANDS = byRight(
+            "acl list",
+            "acl setuser value",
             "asking",
             "bless set ~ NO-EVICT",
             "client kill type normal",
+            "client list",
             "client pause 0 write",
             "client unpause",
             "cluster addslotsrange 0 0",

@@ -136,6 +136,20 @@ public interface ClusterGateway extends AutoCloseable {
         return Optional.empty();
     }
 
+    /**
+     * The certificate of a server; empty without TLS, or if no connection can be made. May block.
+     *
+     * @param isFresh whether a new handshake is needed, or one of the last minute will do
+     */
+    default Optional<ServerCertificate> certificate(NodeAddress node, boolean isFresh) {
+        return Optional.empty();
+    }
+
+    /** Empty where servers have no logins, as in a simulation. */
+    default Optional<PasswordHolder> passwords() {
+        return Optional.empty();
+    }
+
     /** The server that this address has led to, for work that may go on in another process. Empty if its identity is not proven. */
     default Optional<Sighting> sighting(NodeAddress node) {
         return Optional.empty();

@@ -145,6 +145,7 @@ public final class CommandPolicy {
             Map.entry("MSETNX", ANY),
             Map.entry("BLESS", Set.of("SET")),
             Map.entry("CLUSTER", Set.of("RESET")),
+            Map.entry("SENTINEL", Set.of("CONFIG")),
             Map.entry("FUNCTION", Set.of("LOAD")),
             Map.entry("CLIENT", Set.of("KILL", "PAUSE", "UNPAUSE")),
             Map.entry("DEL", ANY),

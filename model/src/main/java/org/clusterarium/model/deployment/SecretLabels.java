@@ -19,10 +19,14 @@ public final class SecretLabels {
         return text.matches("\\(hidden(-[0-9]+)?\\)");
     }
 
-    String ofPassword(byte[] password) {
+    public String ofPassword(byte[] password) {
+        return ofHash(hash(password));
+    }
+
+    /** The form in which an ACL has a password. */
+    public static String hash(byte[] password) {
         try {
-            return ofHash(HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(password)));
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(password));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every JVM has SHA-256", e);
         }

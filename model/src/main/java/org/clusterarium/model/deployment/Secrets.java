@@ -65,6 +65,15 @@ public final class Secrets {
         return purposes;
     }
 
+    /** Returns a copy with another password for one purpose. */
+    public Secrets with(Purpose purpose, char[] password) {
+        Optional<char[]> other = Optional.of(password);
+        return new Secrets(
+                purpose == Purpose.SERVERS ? other : servers,
+                purpose == Purpose.SSH ? other : ssh,
+                purpose == Purpose.SENTINELS ? other : sentinels);
+    }
+
     @Override
     public String toString() {
         return "Secrets[hidden]";

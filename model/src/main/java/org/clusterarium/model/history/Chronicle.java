@@ -175,7 +175,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     /** Whether a kind of operation makes such changes. Another client can make any change at the same time. */
     private static boolean canCause(PlanKind kind, Change change) {
         return switch (kind) {
-            case CONFIGURE, BACKUP, IMPORT -> false;
+            case CONFIGURE, PASSWORD, CERTIFICATES, BACKUP, IMPORT -> false;
             // a replica migrates by itself to a master that gets its first slots
             case RESHARD, REBALANCE -> change instanceof Change.SlotsMoved || change instanceof Change.ReplicaMoved;
             // a poll in the middle of a failover can show it as a move of slots

@@ -86,4 +86,7 @@ public interface Inspection {
     default CompletionStage<Optional<Reason>> lockHolder() {
         return CompletableFuture.completedStage(Optional.empty());
     }
+
+    /** Gives the connection the passwords for a plan that changes one: see {@link org.clusterarium.model.deployment.PasswordHolder}. */
+    default void holdPasswords(char[] next, Optional<char[]> old) {}
 }

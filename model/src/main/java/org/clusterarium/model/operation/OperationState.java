@@ -98,6 +98,7 @@ public final class OperationState {
                                 || reason.what() == SentinelObstacle.SENTINEL_REFUSES
                                 || reason.what() == StepObstacle.KEYS_ONLY_THERE
                                 || reason.what() == StepObstacle.PROBE_REFUSED
+                                || reason.what() == ConfigObstacle.PASSWORD_UNCHANGED
                                 || operation.plan().kind() == PlanKind.CONFIGURE && isRefusedSetting(reason)
                                 || reason.what() == ConfigObstacle.TRIAL_UNDONE
                                         && reason.all().noneMatch(harm -> harm.what() == ConfigObstacle.TRIAL_EVICTS))

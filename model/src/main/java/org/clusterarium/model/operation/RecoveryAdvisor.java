@@ -215,6 +215,7 @@ public final class RecoveryAdvisor {
         if (wasBegun
                         && (step.step() instanceof PlanStep.AddSlots
                                 || step.step() instanceof PlanStep.Meet
+                                || step.step() instanceof PlanStep.ChangePassword
                                 || step.step() instanceof PlanStep.Configure)
                 || state.unrestoredPriorities().containsKey(step.number())) {
             // a part of it may be done, which is taken back with the whole

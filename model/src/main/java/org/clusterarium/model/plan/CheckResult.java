@@ -29,6 +29,8 @@ public enum CheckResult implements ReasonCode {
     CHECKED_ROLES("the servers report the planned roles"),
     CHECKED_MIGRATED("the cluster has then moved {0} to a master that had no replica"),
     CHECKED_SETTINGS("the new values were read back"),
+    CHECKED_PASSWORDS("the passwords were read back"),
+    CHECKED_CERTIFICATES("each node has presented its certificate in a new handshake"),
     CHECKED_SENTINELS("the Sentinels report the planned state"),
     CHECKED_FUNCTIONS("the functions were read back"),
     CHECKED_NO_FUNCTIONS("the cluster lists no functions to copy"),

@@ -23,7 +23,10 @@ public final class ConfigurationPlanner {
      */
     public static Plan plan(ClusterPicture picture, String option, String value, SortedMap<NodeId, String> before) {
         SortedMap<NodeId, String> differing = new TreeMap<>(before);
-        differing.values().removeIf(value::equals);
+        // a server reads a TLS file again when it gets the same path
+        if (!option.matches("tls-.*-file")) {
+            differing.values().removeIf(value::equals);
+        }
         return planForEach(picture, option, value, differing);
     }
 

@@ -43,7 +43,7 @@ public record LockClaim(String operation, String user, String host, long process
         return switch (plan.kind()) {
             case CREATE, RESHARD, REBALANCE, ADD_NODE, REMOVE_NODE, REPLICATE, MIGRATION -> true;
             case ADD_SHARD, REMOVE_SHARD, REPLACE_HOST, SPREAD -> true;
-            case FAILOVER, MAINTENANCE, IMPORT, BACKUP, CONFIGURE, SENTINEL -> false;
+            case FAILOVER, MAINTENANCE, IMPORT, BACKUP, CONFIGURE, PASSWORD, CERTIFICATES, SENTINEL -> false;
             case FIX, RESTORE, UNDO -> plan.steps().stream().anyMatch(step -> changesLayout(step, plan.steps()));
         };
     }

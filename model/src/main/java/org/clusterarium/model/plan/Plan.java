@@ -297,6 +297,8 @@ public record Plan(
         RESTORE,
         /** Changes configuration options of servers. */
         CONFIGURE,
+        PASSWORD,
+        CERTIFICATES,
         /** Changes at Sentinels. */
         SENTINEL,
         UNDO,

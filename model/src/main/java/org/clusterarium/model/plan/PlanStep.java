@@ -388,4 +388,27 @@ public sealed interface PlanStep {
             return StepRule.irreversible(Projection::noChange);
         }
     }
+
+    /** Makes a server read its TLS files again, and checks its certificate in a new handshake. The way back is to reload the former files. */
+    @WireName("ReloadCertificate")
+    record ReloadCertificate(NodeId node) implements Passive {}
+
+    /**
+     * One stage of the change of a password, on all servers. The connection holds the passwords: see {@link org.clusterarium.model.deployment.PasswordHolder}.
+     *
+     * @param names by which the Sentinels know the master
+     */
+    @WireName("ChangePassword")
+    record ChangePassword(String user, PasswordStage stage, List<NodeAddress> sentinels, List<String> names)
+            implements PlanStep {
+        public ChangePassword {
+            sentinels = List.copyOf(sentinels);
+            names = List.copyOf(names);
+        }
+
+        @Override
+        public StepRule rule() {
+            return stage.rule(back -> new ChangePassword(user, back, sentinels, names));
+        }
+    }
 }

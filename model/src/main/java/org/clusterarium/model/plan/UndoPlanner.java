@@ -89,6 +89,13 @@ public final class UndoPlanner {
         steps.add(step);
     }
 
+    /** Adds steps only if all later steps of the plan can be undone. */
+    void addUnlessTooLate(List<PlanStep> back) {
+        if (irreversible.isEmpty()) {
+            steps.addAll(back);
+        }
+    }
+
     /** Repeats a wait for agreement, unless the rollback has not changed anything yet. */
     void awaitAgain(PlanStep.AwaitAgreement agreement) {
         if (!steps.isEmpty()) {

@@ -32,7 +32,7 @@ class HealthTest {
             """,
             HealthState.AT_RISK,
             """
-            SentinelsDisagree EndpointFails LoopbackAnnounced
+            CertificateEnds SentinelsDisagree EndpointFails LoopbackAnnounced
             ClientsAlmostFull CopiesHidden FewMasters NoAutomaticFailover NoSpareReplica ReplicaLacksUsers ReplicaNeedsReplicas ReplicationLoop
             AddressLost ConfigurationDiffers CopyRepeats DiskRefused ImportRepeats OperationUnfinished ReplicaMissing UnlistedMaster
             ReplicaLacksKeys ReplicaTooOld ReplicaTooSmall DownAfterShort EpochCollision FewSentinels

@@ -46,6 +46,7 @@ public final class ServerStates {
                         UserLogins.UNKNOWN,
                         ReplicaLogin.UNKNOWN,
                         Optional.empty(),
-                        settings));
+                        settings,
+                        Optional.empty()));
     }
 }

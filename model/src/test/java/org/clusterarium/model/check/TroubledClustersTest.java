@@ -308,7 +308,8 @@ class TroubledClustersTest {
                         UserLogins.UNKNOWN,
                         ReplicaLogin.UNKNOWN,
                         Optional.empty(),
-                        ClusterSettings.UNKNOWN));
+                        ClusterSettings.UNKNOWN,
+                        Optional.empty()));
         ClusterObservation half = observation(views(open, Set.of()), Map.of(id(4), hiding), Map.of());
         assertThat(HealthCheck.check(half)).contains(new SlotFinding.KeysHidden(id(4), 500));
         assertThat(fix(half).steps()).startsWith(new PlanStep.MoveSlots(new SlotMove(id(0), id(4), slot)));
@@ -346,7 +347,8 @@ class TroubledClustersTest {
                                 UserLogins.UNKNOWN,
                                 ReplicaLogin.UNKNOWN,
                                 Optional.empty(),
-                                ClusterSettings.UNKNOWN))));
+                                ClusterSettings.UNKNOWN,
+                                Optional.empty()))));
         ClusterPicture picture = new ClusterPicture(HEALTHY, Map.of(), facts, SlotFigures.UNKNOWN);
         assertThat(stops(
                         picture,

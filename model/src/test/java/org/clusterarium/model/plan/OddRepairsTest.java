@@ -219,7 +219,8 @@ class OddRepairsTest {
                         UserLogins.UNKNOWN,
                         ReplicaLogin.UNKNOWN,
                         Optional.empty(),
-                        ClusterSettings.UNKNOWN)));
+                        ClusterSettings.UNKNOWN,
+                        Optional.empty())));
         ClusterObservation shared =
                 new ClusterObservation(views(replica, Set.of()), Map.of(), new TreeMap<>(facts), Map.of(), Map.of());
         assertThat(FixPlanner.plan(new FixRequest(shared, SlotHoldings.NONE, Set.of()))

@@ -424,7 +424,8 @@ class SentinelPlannerTest {
                 new UserLogins(Map.of(), needsPassword, false, WriteRights.UNKNOWN),
                 ReplicaLogin.UNKNOWN,
                 Optional.empty(),
-                ClusterSettings.UNKNOWN));
+                ClusterSettings.UNKNOWN,
+                Optional.empty()));
         ClusterPicture picture = new ClusterPicture(
                 seen.topology(), seen.domains(), Map.of(server(9), master), seen.figures(), seen.watching());
         return PlanPreview.of(

@@ -393,7 +393,8 @@ class PlanPreviewTest {
                         UserLogins.of(settings),
                         ReplicaLogin.of(settings),
                         Optional.empty(),
-                        ClusterSettings.of(settings)));
+                        ClusterSettings.of(settings),
+                        Optional.empty()));
     }
 
     private static ServerState holding(long keys, String replication) {

@@ -222,6 +222,7 @@ final class FindingActions {
             case ConfigurationFinding.NoMemoryLimit _ -> configure("maxmemory");
             case ConfigurationFinding.NodeTimeoutShort _ -> configure("cluster-node-timeout");
             case ConfigurationFinding.NothingSaved _ -> configure("appendonly");
+            case ConfigurationFinding.CertificateEnds _ -> openWizard(WizardKind.CERTIFICATES, Optional.empty());
             case ConfigurationFinding.SettingsHidden _ -> Optional.empty();
         };
     }

@@ -24,6 +24,7 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Suspensions;
 import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.ConfigObstacle;
 import org.clusterarium.model.plan.Drift;
 import org.clusterarium.model.plan.MoveObstacle;
 import org.clusterarium.model.plan.Plan;
@@ -343,7 +344,7 @@ final class RunningView extends VBox {
             shown.add(keysLeftNote(words, keysLeft));
         }
         if (!awaited.isEmpty()) {
-            shown.add(waitingNote(words, awaited, operation.progress().waitsForPerson()));
+            shown.add(waitingNote(words, awaited, operation.progress()));
         }
         host.ifPresent(free -> shown.add(handOver(words, free)));
         sentinel.ifPresent(free -> shown.add(handOver(
@@ -422,13 +423,16 @@ final class RunningView extends VBox {
     }
 
     /** @param isQuestion whether the user can accept what the operation waits for */
-    private HBox waitingNote(OperationWords words, String awaited, boolean isQuestion) {
-        if (!isQuestion) {
+    private HBox waitingNote(OperationWords words, String awaited, OperationProgress progress) {
+        if (!progress.waitsForPerson()) {
             return note(Tone.INFO, "mdi2t-timer-sand", "", words.get("running.waits", awaited));
         }
-        HBox note = note(
-                Tone.WARN, "mdi2a-alert", words.get("running.differs", awaited), words.get("running.differs.help"));
-        Button accept = context.button("running.differs.accept", "mdi2c-check", model::proceed);
+        String key =
+                progress.awaited().filter(ConfigObstacle::isAboutApplications).isPresent()
+                        ? "running.applications"
+                        : "running.differs";
+        HBox note = note(Tone.WARN, "mdi2a-alert", words.get(key, awaited), words.get(key + ".help"));
+        Button accept = context.button(key + ".accept", "mdi2c-check", model::proceed);
         accept.setId("operation-accept-difference");
         addButtons(note, accept);
         return note;

@@ -118,6 +118,7 @@ public final class PlanWords {
             case PlanStep.DropCopies copies -> copies.all() ? ".all" : "";
             case PlanStep.Configure set -> (set.isTrial() ? ".trial" : "") + (set.rewrite() ? "" : ".unsaved");
             case PlanStep.Forget forget -> forget.by().isEmpty() ? ".here" : "";
+            case PlanStep.ChangePassword change -> "." + change.stage();
             case PlanStep.Reset reset -> reset.hard() ? ".hard" : ".soft";
             case PlanStep.ImportKeys keys -> (keys.copy() ? ".copy" : ".move") + (keys.replace() ? ".replace" : "");
             case PlanStep.RestoreData restore -> restore.withoutModules() ? ".withoutModules" : "";
@@ -135,6 +136,7 @@ public final class PlanWords {
             case PlanStep.Forget(var node, var by) -> of(node, by.size());
             case PlanStep.ImportKeys keys -> of(source(keys));
             case PlanStep.DropCopies copies -> of(copies.node());
+            case PlanStep.ChangePassword change -> new Object[] {change.user()};
             case SentinelStep.Restart restart -> of(restart.name(), names.ofAddress(restart.sentinel()));
             case SentinelStep.Prefer prefer ->
                 of(

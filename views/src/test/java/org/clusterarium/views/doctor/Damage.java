@@ -67,7 +67,8 @@ final class Damage {
                         UserLogins.UNKNOWN,
                         ReplicaLogin.UNKNOWN,
                         Optional.empty(),
-                        ClusterSettings.UNKNOWN)));
+                        ClusterSettings.UNKNOWN,
+                        Optional.empty())));
         return new ClusterSurvey(
                 whole.timeMicros(),
                 new ClusterObservation(seen.views(), seen.domains(), facts, seen.currentEpochs(), seen.configuration()),

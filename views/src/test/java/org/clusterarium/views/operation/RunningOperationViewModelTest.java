@@ -353,7 +353,8 @@ class RunningOperationViewModelTest {
                 UserLogins.UNKNOWN,
                 ReplicaLogin.UNKNOWN,
                 Optional.empty(),
-                ClusterSettings.UNKNOWN));
+                ClusterSettings.UNKNOWN,
+                Optional.empty()));
         ClusterObservation after = new ClusterObservation(
                 seen.observation().views(), Map.of(), Map.of(HOST02_6381, hiding), Map.of(), Map.of());
         port.showing(new ClusterSurvey(seen.timeMicros(), after, seen.picture(), SlotHoldings.NONE, seen.troubles()));

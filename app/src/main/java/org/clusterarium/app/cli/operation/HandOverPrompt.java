@@ -14,6 +14,7 @@ import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.ConfigObstacle;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.SentinelStep;
@@ -59,8 +60,11 @@ final class HandOverPrompt implements OperationListener {
     private static String question(Progress progress) {
         Plan plan = progress.state().operation().plan();
         return progress.awaited()
-                .map(why -> "Please check: " + new PlainNames(ClusterTopology.EMPTY, plan.nodes()).in(why.text())
-                        + ". The operation goes on as soon as that is corrected. To go on with it as it is, type yes.")
+                .map(
+                        why -> ConfigObstacle.isAboutApplications(why)
+                                ? why.text() + ". Then type yes."
+                                : "Please check: " + new PlainNames(ClusterTopology.EMPTY, plan.nodes()).in(why.text())
+                                        + ". The operation goes on as soon as that is corrected. To go on with it as it is, type yes.")
                 .orElseGet(() -> handedOver(progress, plan));
     }
 

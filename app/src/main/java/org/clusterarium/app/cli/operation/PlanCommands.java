@@ -78,6 +78,9 @@ public final class PlanCommands {
         @Mixin
         private final SourceLogin login = new SourceLogin();
 
+        @Mixin
+        private final NewPassword password = new NewPassword();
+
         /** The file may also come last, because the other commands take the node first. It avoids Path.of, which throws for HOST:PORT on Windows. */
         private String file() {
             return words.stream()
@@ -102,6 +105,9 @@ public final class PlanCommands {
         @Override
         protected int perform(Session session, PreviewedPlan planned) throws IOException {
             environment.logInAtSource(session, servers(), planned.plan());
+            if (!dryRun) {
+                password.giveTo(session, planned.plan(), Optional.empty(), console::warn);
+            }
             return super.perform(session, planned);
         }
 

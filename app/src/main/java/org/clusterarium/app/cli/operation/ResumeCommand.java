@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -40,6 +41,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.views.operation.Confirmation;
 import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +103,15 @@ public final class ResumeCommand extends ServerCommand {
     private final SourceLogin login = new SourceLogin();
 
     @Mixin
+    private final NewPassword password = new NewPassword();
+
+    @Option(
+            names = "--old-pass-file",
+            paramLabel = "FILE",
+            description = "To roll back the change of a password of another user: file with the old one.")
+    private Optional<Path> oldPasswordFile = Optional.empty();
+
+    @Mixin
     private final Confirmation confirmation = new Confirmation();
 
     /** Returns 1 if something is left to do. */
@@ -146,6 +157,9 @@ public final class ResumeCommand extends ServerCommand {
         }
 
         environment.logInAtSource(session, request, plan);
+        if (!leaves()) {
+            password.giveTo(session, plan, oldPasswordFile, console::warn);
+        }
 
         OperationReport report = new OperationReport(console, environment, names);
         try (OperationRun run =

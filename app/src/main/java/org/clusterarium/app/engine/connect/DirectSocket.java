@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLSocket;
 import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -123,6 +124,9 @@ public final class DirectSocket implements KeyWriter {
             try {
                 socket.timeout(timeoutMillis);
                 if (dial.accepts(socket.greet(greeting, options.servers().questions(node), first))) {
+                    if (socket.socket instanceof SSLSocket secured) {
+                        options.tlsMaterial().notePeer(node, secured);
+                    }
                     return socket;
                 }
             } catch (IOException | RuntimeException e) {

@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.NodeAddress;
 final class ExchangeLog {
     private static final NodeReply NOT_SENT = new NodeReply.Error("NOTSENT something before it failed");
 
-    private final SecretLabels labels = new SecretLabels();
+    final SecretLabels labels = new SecretLabels();
     private final CommandCount commandCount = new CommandCount();
     private final GatewayOptions options;
     private final Supplier<ConnectionMode> mode;

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.connect;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,6 +20,8 @@ import org.clusterarium.model.deployment.Listing;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Pacing;
+import org.clusterarium.model.deployment.PasswordHolder;
+import org.clusterarium.model.deployment.ServerCertificate;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -131,6 +134,29 @@ class GatewayView implements ClusterGateway {
         return isMapped || gateway.isClosed()
                 ? Optional.empty()
                 : options.endpoints().check(self, options);
+    }
+
+    @Override
+    public Optional<ServerCertificate> certificate(NodeAddress node, boolean isFresh) {
+        if (!options.tls().enabled() || gateway.isClosed()) {
+            return Optional.empty();
+        }
+        NodeAddress target = reachable(node);
+        return options.tlsMaterial()
+                .recentCertificate(target)
+                .filter(_ -> !isFresh)
+                .or(() -> {
+                    try (DirectSocket _ = DirectSocket.open(options, target)) {
+                        return options.tlsMaterial().recentCertificate(target);
+                    } catch (IOException noConnection) {
+                        return Optional.empty();
+                    }
+                });
+    }
+
+    @Override
+    public Optional<PasswordHolder> passwords() {
+        return Optional.of(gateway.passwords);
     }
 
     @Override

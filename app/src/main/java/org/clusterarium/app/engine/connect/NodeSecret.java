@@ -2,9 +2,11 @@ package org.clusterarium.app.engine.connect;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -23,7 +25,9 @@ public final class NodeSecret {
 
     private final Optional<String> user;
     /** Gives the password, by the age that it may have. */
-    private final Function<Duration, CompletionStage<char[]>> source;
+    private volatile Function<Duration, CompletionStage<char[]>> source;
+
+    private volatile BiConsumer<char[], char[]> onRenewal = (old, next) -> {};
 
     private final boolean hasPassword;
 
@@ -88,6 +92,21 @@ public final class NodeSecret {
 
     public Optional<String> user() {
         return user;
+    }
+
+    /** Names who gets the old and the new password when it changes, and returns this login. */
+    public NodeSecret keptBy(BiConsumer<char[], char[]> keeper) {
+        onRenewal = keeper;
+        return this;
+    }
+
+    /** Changes the password for all that share this login: polls, steps and MIGRATE. */
+    void renew(char[] next) {
+        char[] old = password();
+        source = fixed(next.clone());
+        if (!Arrays.equals(old, next)) {
+            onRenewal.accept(old, next.clone());
+        }
     }
 
     public boolean hasPassword() {

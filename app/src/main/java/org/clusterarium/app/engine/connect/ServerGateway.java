@@ -48,6 +48,7 @@ public final class ServerGateway implements SessionGateway {
     final SocketTransport direct;
     private final Transport polling;
     final ExchangeLog exchanges;
+    final HeldPasswords passwords;
 
     private final ClusterGateway defaultView;
     private final Duration typedCommandTimeout;
@@ -70,6 +71,7 @@ public final class ServerGateway implements SessionGateway {
         this.mode = options.mode();
         this.routes = options.routes();
         this.exchanges = new ExchangeLog(options, this::mode);
+        this.passwords = new HeldPasswords(node -> logins.secretFor(routes().reachable(node)), exchanges.labels);
         this.direct = new SocketTransport(options);
         this.typedCommandTimeout = isCommandLine ? options.limits().commandTimeout() : MAX_TIMEOUT;
         this.polling = isCommandLine ? direct : new LettuceTransport(options);

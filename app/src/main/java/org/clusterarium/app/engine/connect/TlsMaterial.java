@@ -11,6 +11,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SNIHostName;
@@ -20,6 +23,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings.Verification;
+import org.clusterarium.model.deployment.ServerCertificate;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.text.Failures;
@@ -29,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The certificates and the key of a connection, for plain sockets and for lettuce. The files are read once, and again when they are renewed. Thread-safe. */
 public final class TlsMaterial {
+    private static final long RECENT_MILLIS = 60_000;
+
     private final TlsSettings tls;
+    private final Map<String, ServerCertificate> presented = new ConcurrentHashMap<>();
     private @Nullable Loaded loaded;
 
     /** @param stamps the times and sizes of the files when they were read */
@@ -166,5 +173,22 @@ public final class TlsMaterial {
             }
         }
         return parameters;
+    }
+
+    /** Notes the certificate that a node has presented on a socket. */
+    void notePeer(NodeAddress node, SSLSocket socket) throws IOException {
+        X509Certificate peer = (X509Certificate) socket.getSession().getPeerCertificates()[0];
+        presented.put(
+                node.hostAndPort(),
+                new ServerCertificate(
+                        peer.getIssuerX500Principal() + " " + peer.getSerialNumber(),
+                        peer.getNotAfter().toInstant().toEpochMilli(),
+                        System.currentTimeMillis()));
+    }
+
+    /** The certificate of a node, if a handshake of the last minute has shown it. */
+    Optional<ServerCertificate> recentCertificate(NodeAddress node) {
+        return Optional.ofNullable(presented.get(node.hostAndPort()))
+                .filter(seen -> System.currentTimeMillis() - seen.seenMillis() < RECENT_MILLIS);
     }
 }

@@ -154,6 +154,7 @@ public record Environment(
                 ? NodeSecret.given(settings.user(), password(request))
                 : NodeSecret.ofServers(
                         settings, settings.login().command().isEmpty() ? password(request) : Optional.empty());
+        own.ifPresent(login -> keep(login, request, Secrets.Purpose.SERVERS));
         Optional<String> address =
                 request.other().flatMap(ConnectionRequest.OtherServer::address).map(NodeAddress::hostAndPort);
         if (address.isEmpty()) {
@@ -186,10 +187,17 @@ public record Environment(
     /** The login of Sentinels that have one of their own; empty if none was given. */
     public Optional<NodeSecret> sentinelSecret(ConnectionRequest request) throws IOException {
         return NodeSecret.ofSentinels(
-                settings(request).withSentinelUser(sentinelUser(request)),
-                givenPassword(request.sentinels().passwordFile(), false, SENTINEL_PASSWORD_VARIABLE)
-                        .or(() -> request.saved()
-                                .flatMap(name -> Keychain.open().read(name, Secrets.Purpose.SENTINELS))));
+                        settings(request).withSentinelUser(sentinelUser(request)),
+                        givenPassword(request.sentinels().passwordFile(), false, SENTINEL_PASSWORD_VARIABLE)
+                                .or(() -> request.saved()
+                                        .flatMap(name -> Keychain.open().read(name, Secrets.Purpose.SENTINELS))))
+                .map(login -> keep(login, request, Secrets.Purpose.SENTINELS));
+    }
+
+    /** Lets a saved connection follow a change of its password. */
+    private static NodeSecret keep(NodeSecret login, ConnectionRequest request, Secrets.Purpose purpose) {
+        return login.keptBy(
+                (old, next) -> request.saved().ifPresent(name -> Keychain.open().replace(name, purpose, old, next)));
     }
 
     /** The user of Sentinels that the request names, or else that of its saved connection; empty for their default user. */

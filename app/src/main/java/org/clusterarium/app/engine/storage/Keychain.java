@@ -105,4 +105,12 @@ public final class Keychain {
                 .distinct()
                 .toList();
     }
+
+    /** Replaces a password where it is kept. Another one stays: it belongs to another login than the one that has changed. */
+    public void replace(String connection, Purpose purpose, char[] old, char[] next) {
+        if (read(connection, purpose).filter(kept -> Arrays.equals(kept, old)).isPresent()
+                && !write(connection, purpose, next)) {
+            LOG.warn("The keychain still has the old password of {}. Enter the new one in the connection", connection);
+        }
+    }
 }

@@ -350,6 +350,8 @@ class DroppedStepsTest {
     void everyKindOfStepIsTriedOrChangesNothing() {
         List<Class<?>> known = new ArrayList<>(WAITING);
         known.addAll(List.of(PlanStep.Detach.class, PlanStep.ImportKeys.class, PlanStep.RestoreData.class));
+        // they need TLS or users, and read their change back by themselves: see CredentialCommandsTest
+        known.addAll(List.of(PlanStep.ChangePassword.class, PlanStep.ReloadCertificate.class));
         Stream.of(InCluster.values()).forEach(row -> known.add(row.kind));
         Stream.of(WithSentinel.values()).forEach(row -> known.add(row.kind));
 

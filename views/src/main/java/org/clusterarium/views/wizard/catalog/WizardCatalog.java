@@ -9,6 +9,8 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.addnode.AddNodeViewModel;
 import org.clusterarium.views.wizard.backup.BackupViewModel;
 import org.clusterarium.views.wizard.create.CreateViewModel;
+import org.clusterarium.views.wizard.credentials.CertificatesViewModel;
+import org.clusterarium.views.wizard.credentials.PasswordViewModel;
 import org.clusterarium.views.wizard.failover.FailoverViewModel;
 import org.clusterarium.views.wizard.importing.ImportViewModel;
 import org.clusterarium.views.wizard.layout.AddShardViewModel;
@@ -49,6 +51,8 @@ public final class WizardCatalog {
             case MAINTENANCE -> new MaintenanceViewModel(host, language);
             case REPLICATE -> new ReplicateViewModel(node, language);
             case IMPORT -> new ImportViewModel(language);
+            case PASSWORD -> new PasswordViewModel(language);
+            case CERTIFICATES -> new CertificatesViewModel(language);
             case BACKUP -> new BackupViewModel(language);
             case RESTORE -> new RestoreViewModel(language);
         };

@@ -23,6 +23,8 @@ import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.addnode.AddNodeViewModel;
 import org.clusterarium.views.wizard.backup.BackupViewModel;
 import org.clusterarium.views.wizard.create.CreateViewModel;
+import org.clusterarium.views.wizard.credentials.CertificatesViewModel;
+import org.clusterarium.views.wizard.credentials.PasswordViewModel;
 import org.clusterarium.views.wizard.failover.FailoverViewModel;
 import org.clusterarium.views.wizard.importing.ImportViewModel;
 import org.clusterarium.views.wizard.layout.AddShardViewModel;
@@ -76,6 +78,8 @@ public final class WizardForms {
             case ReplicateViewModel replicate -> forms.replicate(replicate);
             case ImportViewModel keys -> forms.importKeys(keys);
             case BackupViewModel backup -> forms.form.check("fromReplicas", backup.fromReplicas());
+            case PasswordViewModel password -> forms.password(password);
+            case CertificatesViewModel _ -> forms.form.add("files", forms.form.note("explain.files"));
             case RestoreViewModel restore -> forms.restore(restore);
             default -> throw new IllegalArgumentException("No form for " + request.name());
         }
@@ -304,5 +308,12 @@ public final class WizardForms {
 
     private static String id(String text) {
         return text.replaceAll("[^0-9a-zA-Z]", "-");
+    }
+
+    private void password(PasswordViewModel request) {
+        form.text("user", request.user());
+        form.text("next", new PasswordField(), request.next());
+        form.text("repeated", new PasswordField(), request.repeated());
+        form.text("old", new PasswordField(), request.old());
     }
 }

@@ -82,7 +82,9 @@ public final class WizardGate {
     /** Simulated nodes have no files, and reach no other server. A restore needs an empty cluster, which no lab stays. */
     private Optional<String> notInLab(WizardKind kind) {
         Optional<Lab> lab = moment.deployment().get().flatMap(Deployment::lab);
-        if (lab.isEmpty() || kind.group() != WizardKind.Group.DATA) {
+        if (lab.isPresent() && kind.group() == WizardKind.Group.ACCESS) {
+            return Optional.of(texts.get("obstacle.ownServers"));
+        } else if (lab.isEmpty() || kind.group() != WizardKind.Group.DATA) {
             return Optional.empty();
         } else if (lab.get().seed().isPresent()) {
             return Optional.of(texts.get("obstacle.simulation"));

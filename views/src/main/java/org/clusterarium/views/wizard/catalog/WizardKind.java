@@ -36,14 +36,17 @@ public enum WizardKind {
     SPREAD(2, Set.of(Capability.SLOTS), "cluster|replicate", "cluster|failover"),
     IMPORT(1, Set.of(Capability.SLOTS)),
     BACKUP(1, Set.of(), "sync"),
-    RESTORE(1, Set.of(Capability.SLOTS), "msetnx", "restore-asking");
+    RESTORE(1, Set.of(Capability.SLOTS), "msetnx", "restore-asking"),
+    PASSWORD(1, Set.of()),
+    CERTIFICATES(1, Set.of());
 
     /** What a wizard changes. */
     public enum Group {
         NODES,
         SLOTS,
         ROLES,
-        DATA
+        DATA,
+        ACCESS
     }
 
     private final int minMasters;
@@ -62,6 +65,7 @@ public enum WizardKind {
             case RESHARD, REBALANCE -> Group.SLOTS;
             case FAILOVER, MAINTENANCE, REPLICATE, SPREAD -> Group.ROLES;
             case IMPORT, BACKUP, RESTORE -> Group.DATA;
+            case PASSWORD, CERTIFICATES -> Group.ACCESS;
         };
     }
 
@@ -77,7 +81,9 @@ public enum WizardKind {
 
     /** The commands that the wizard's plans need, as ACL rules name them. */
     List<String> commands(Shape shape) {
-        return shape.has(Capability.BUS) || group() == Group.DATA ? commands : List.of("replicaof");
+        return shape.has(Capability.BUS) || group() == Group.DATA || group() == Group.ACCESS
+                ? commands
+                : List.of("replicaof");
     }
 
     /** The wizard's id, in lower case with hyphens, e.g. {@code remove-node}. */

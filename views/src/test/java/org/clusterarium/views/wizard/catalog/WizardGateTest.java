@@ -19,7 +19,7 @@ class WizardGateTest {
         WizardGate gate = new WizardGate(bench.moment(), Optional::empty, Locale.ENGLISH);
         assertThat(List.of(WizardKind.values()))
                 .filteredOn(kind -> gate.obstacle(kind).isPresent())
-                .containsExactly(WizardKind.CREATE, WizardKind.RESTORE);
+                .containsExactly(WizardKind.CREATE, WizardKind.RESTORE, WizardKind.PASSWORD, WizardKind.CERTIFICATES);
         assertThat(gate.obstacle(WizardKind.RESTORE)).contains("the test client fills a lab");
         assertThat(gate.obstacle(WizardKind.CREATE)).contains("this is already a cluster");
         bench.moment().seek(SampleDeployment.START);

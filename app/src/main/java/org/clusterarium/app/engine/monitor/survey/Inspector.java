@@ -338,7 +338,8 @@ public final class Inspector {
                         UserLogins.of(configuration),
                         ReplicaLogin.of(configuration),
                         endpoint,
-                        ClusterSettings.of(configuration)));
+                        ClusterSettings.of(configuration),
+                        gateway.certificate(node, false)));
     }
 
     /** Whether a node has keys that are in none of its slots. */

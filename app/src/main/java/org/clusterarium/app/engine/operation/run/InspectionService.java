@@ -66,6 +66,11 @@ record InspectionService(
     }
 
     @Override
+    public void holdPasswords(char[] next, Optional<char[]> old) {
+        context.gateway().passwords().ifPresent(holder -> holder.hold(next, old));
+    }
+
+    @Override
     public CompletionStage<Optional<Reason>> lockHolder() {
         return tasks.submit(() -> PlanLock.of(session)
                 .holder()

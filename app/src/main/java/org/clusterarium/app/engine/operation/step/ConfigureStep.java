@@ -38,7 +38,7 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
             awaitAof(io);
         }
         if (step.rewrite()) {
-            io.progress().verifications = List.of(rewrite(io));
+            io.progress().verifications = List.of(rewrite(io, step.node()));
         }
     }
 
@@ -97,15 +97,15 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
     }
 
     /** Sends CONFIG REWRITE, and returns the outcome. */
-    private Verification rewrite(StepIo io) {
-        InfoReply info = InfoReply.of(io.ask(step.node(), StepIo.INFO));
+    static Verification rewrite(StepIo io, NodeId server) {
+        InfoReply info = InfoReply.of(io.ask(server, StepIo.INFO));
         Set<WriteObstacle> found = NodeInfo.of(info).obstacles();
-        List<NodeId> node = List.of(step.node());
+        List<NodeId> node = List.of(server);
         // CONFIG REWRITE would also save an appendonly that has no file yet
         if (found.contains(WriteObstacle.AOF_REWRITE) || found.contains(WriteObstacle.AOF_MISSING)) {
             return Verification.passed(CheckResult.CHECKED_REWRITE_SKIPPED, node);
         }
-        NodeReply written = io.ask(step.node(), ServerRole.CONFIG_REWRITE);
+        NodeReply written = io.ask(server, ServerRole.CONFIG_REWRITE);
         if (written.isOk()) {
             return Verification.passed(CheckResult.CHECKED_REWRITE, 1L);
         }

@@ -31,6 +31,8 @@ public interface Step {
             case PlanStep.Forget step -> new ForgetStep(step);
             case PlanStep.Reset step -> new ResetStep(step);
             case PlanStep.Configure step -> new ConfigureStep(step);
+            case PlanStep.ChangePassword step -> new PasswordStep(context, step);
+            case PlanStep.ReloadCertificate step -> new ReloadCertificateStep(step);
             case PlanStep.Shutdown step -> new ShutdownStep(step);
             case PlanStep.HandOver step -> new HandOverStep(step);
             case PlanStep.VerifyRestart step -> new VerifyRestartStep(context, step);

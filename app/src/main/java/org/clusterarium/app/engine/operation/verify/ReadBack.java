@@ -109,6 +109,9 @@ public final class ReadBack {
                     PlanStep.VerifyRestart _,
                     PlanStep.AwaitClients _,
                     PlanStep.HandOver _ -> ROLES;
+            // these two steps read back by themselves, with what only they know
+            case PlanStep.ChangePassword _ -> Verification.passed(CheckResult.CHECKED_PASSWORDS);
+            case PlanStep.ReloadCertificate _ -> Verification.passed(CheckResult.CHECKED_CERTIFICATES);
             case PlanStep.Shutdown _ -> Verification.passed(CheckResult.CHECKED_GONE);
             case PlanStep.SaveData _, PlanStep.SaveTopology _ -> Verification.passed(CheckResult.CHECKED_BACKUP);
             case PlanStep.MoveKeys moved -> checkSlotsClosed(moved.source(), moved.slots());

@@ -28,6 +28,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.FailoverMode;
+import org.clusterarium.model.plan.PasswordStage;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
@@ -102,7 +103,9 @@ class RequiredRightsTest {
                 long.class,
                 1L,
                 FailoverMode.class,
-                FailoverMode.ORDERLY);
+                FailoverMode.ORDERLY,
+                PasswordStage.class,
+                PasswordStage.ADD);
         if (!type.isRecord() || simple.containsKey(type)) {
             return Objects.requireNonNull(simple.get(type), type.getName());
         }

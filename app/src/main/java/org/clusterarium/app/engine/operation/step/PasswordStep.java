@@ -1,0 +1,237 @@
+package org.clusterarium.app.engine.operation.step;
+
+import static org.clusterarium.app.engine.operation.step.UserAccounts.require;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.PasswordHolder;
+import org.clusterarium.model.deployment.SecretLabels;
+import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.plan.CheckResult;
+import org.clusterarium.model.plan.ConfigObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/** {@link PlanStep.ChangePassword}. At each moment, every server accepts every password that a replica, a Sentinel or this program sends. */
+record PasswordStep(StepContext context, PlanStep.ChangePassword step) implements Step {
+    private static final String DEFAULT_USER = "default";
+
+    @Override
+    public void needs(RequiredRights rights) {
+        List<NodeId> servers = UserAccounts.members(context);
+        rights.atEach(servers, "acl|list", "acl|setuser", "config|get", "config|set", "info");
+        if (!context.isCluster()) {
+            rights.atEach(servers, "client|list");
+        }
+    }
+
+    @Override
+    public void run(StepIo io) {
+        switch (step.stage()) {
+            case ADD -> {
+                UserAccounts accounts = readFirst(io);
+                add(io, accounts);
+                save(io, accounts);
+            }
+            case USE -> save(io, useNew(io));
+            case AWAIT -> awaitPerson(io, ConfigObstacle.APPLICATIONS_TO_NEW);
+            case REMOVE_OLD -> removeOld(io, useNew(io));
+            case USE_OLD -> useOld(io, UserAccounts.read(io, step));
+            case AWAIT_OLD -> awaitPerson(io, ConfigObstacle.APPLICATIONS_TO_OLD);
+            case REMOVE_NEW -> removeNew(io, UserAccounts.read(io, step));
+        }
+    }
+
+    private PasswordHolder held() {
+        return context.servers()
+                .gateway()
+                .passwords()
+                .orElseThrow(() -> new RefusedException(ConfigObstacle.NEW_PASSWORD_MISSING));
+    }
+
+    private String next() {
+        return held().next().orElseThrow(() -> new RefusedException(ConfigObstacle.NEW_PASSWORD_MISSING));
+    }
+
+    /** Servers before 6.2 would keep a password of ACL SETUSER in their slow log. */
+    private String nextHash() {
+        return SecretLabels.hash(next().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String nextLabel() {
+        return held().label(next());
+    }
+
+    private UserAccounts readFirst(StepIo io) {
+        try {
+            next();
+            return UserAccounts.read(io, step);
+        } catch (RefusedException refused) {
+            throw new RefusedException(ConfigObstacle.PASSWORD_UNCHANGED, refused.reason());
+        }
+    }
+
+    private void add(StepIo io, UserAccounts accounts) {
+        String label = nextLabel();
+        for (NodeAddress server : accounts.labels().keySet()) {
+            if (!accounts.accepts(server, label)) {
+                setUser(io, server, now -> now.contains(label), "#" + nextHash());
+            }
+        }
+    }
+
+    /** Also catches up with servers that have joined or restarted since the stage before. */
+    private UserAccounts useNew(StepIo io) {
+        UserAccounts accounts = UserAccounts.read(io, step);
+        String label = nextLabel();
+        if (accounts.servers().values().stream().noneMatch(server -> accounts.accepts(server, label))) {
+            throw new RefusedException(ConfigObstacle.OTHER_NEW_PASSWORD);
+        }
+        add(io, accounts);
+        use(io, accounts, this::next);
+        return accounts;
+    }
+
+    private void useOld(StepIo io, UserAccounts accounts) {
+        NodeAddress first = accounts.servers().values().iterator().next();
+        use(
+                io,
+                accounts,
+                () -> io.inBackground(() -> held().old(step.user(), first))
+                        .filter(old -> !held().next().equals(Optional.of(old)))
+                        .filter(old -> accounts.labels().keySet().stream()
+                                .allMatch(server -> accounts.accepts(server, held().label(old))))
+                        .orElseThrow(() -> new RefusedException(ConfigObstacle.OLD_PASSWORD_MISSING, step.user())));
+        save(io, accounts);
+    }
+
+    /** @param password is asked only if a replica or Sentinel logs in as the user */
+    private void use(StepIo io, UserAccounts accounts, Supplier<String> password) {
+        for (NodeAddress server : accounts.servers().values()) {
+            // a master needs it too, for the time after a failover
+            if (isUser(setting(io, server, "masteruser"))
+                    && !setting(io, server, "masterauth").isEmpty()) {
+                configure(io, server, "masterauth", password.get());
+            }
+        }
+        for (NodeAddress sentinel : step.sentinels()) {
+            if (accounts.isUsedBySentinels()) {
+                step.names()
+                        .forEach(name -> require(
+                                io, sentinel, NodeCommand.of("SENTINEL", "SET", name, "auth-pass", password.get())));
+            }
+            if (accounts.labels().containsKey(sentinel)
+                    && isUser(value(
+                            require(io, sentinel, NodeCommand.of("SENTINEL", "CONFIG", "GET", "sentinel-user"))))) {
+                require(io, sentinel, NodeCommand.of("SENTINEL", "CONFIG", "SET", "sentinel-pass", password.get()));
+            }
+        }
+    }
+
+    private void awaitPerson(StepIo io, ConfigObstacle request) {
+        io.askPerson(Optional.of(Reason.of(request, step.user())));
+        while (!io.takeProceed()) {
+            io.sleep(StepIo.POLL_INTERVAL);
+        }
+        io.askPerson(Optional.empty());
+    }
+
+    private void removeOld(StepIo io, UserAccounts accounts) {
+        List<NodeAddress> all = List.copyOf(accounts.labels().keySet());
+        io.await(CompletableFuture.runAsync(() -> held().adopt(step.user(), all), Thread::startVirtualThread));
+        // one command, so that the user is never without a password
+        all.forEach(server -> setUser(io, server, List.of(nextLabel())::equals, "resetpass", "#" + nextHash()));
+        for (NodeAddress server : accounts.servers().values()) {
+            // the old password would stay in the file
+            if (step.user().equals(DEFAULT_USER)
+                    && !setting(io, server, "requirepass").isEmpty()) {
+                configure(io, server, "requirepass", next());
+            }
+        }
+        save(io, accounts);
+    }
+
+    private void removeNew(StepIo io, UserAccounts accounts) {
+        String label = nextLabel();
+        accounts.labels().forEach((server, labels) -> {
+            if (labels.equals(List.of(label))) {
+                throw new RefusedException(ConfigObstacle.ONLY_PASSWORD, server.hostAndPort());
+            }
+        });
+        for (NodeAddress server : accounts.labels().keySet()) {
+            if (accounts.accepts(server, label)) {
+                setUser(io, server, now -> !now.contains(label), "!" + nextHash());
+            }
+        }
+        save(io, accounts);
+    }
+
+    private void setUser(StepIo io, NodeAddress server, Predicate<List<String>> isDone, String... rules) {
+        require(
+                io,
+                server,
+                NodeCommand.of(
+                        "ACL",
+                        Stream.concat(Stream.of("SETUSER", step.user()), Stream.of(rules))
+                                .toArray(String[]::new)));
+        if (!isDone.test(UserAccounts.labelsAt(io, server, step.user()))) {
+            throw new RefusedException(ConfigObstacle.PASSWORD_NOT_TAKEN, server.hostAndPort());
+        }
+    }
+
+    private void configure(StepIo io, NodeAddress server, String option, String password) {
+        require(io, server, NodeCommand.of("CONFIG", "SET", option, password));
+        if (!setting(io, server, option).equals(held().label(password))) {
+            throw new RefusedException(ConfigObstacle.PASSWORD_NOT_TAKEN, server.hostAndPort());
+        }
+    }
+
+    private boolean isUser(String configured) {
+        return step.user().equals(configured.isEmpty() ? DEFAULT_USER : configured);
+    }
+
+    private static String setting(StepIo io, NodeAddress server, String option) {
+        return value(require(io, server, NodeCommand.of("CONFIG", "GET", option)));
+    }
+
+    private static String value(NodeReply pair) {
+        return pair.items().size() == 2 ? pair.items().getLast().text().orElse("") : "";
+    }
+
+    /** A server that cannot save does not stop the change: its files are often managed elsewhere. */
+    private void save(StepIo io, UserAccounts accounts) {
+        List<NodeAddress> unsaved = new ArrayList<>();
+        accounts.servers().forEach((node, server) -> {
+            boolean hasSavedUsers = saveUsers(io, server);
+            if (ConfigureStep.rewrite(io, node).what().what() != CheckResult.CHECKED_REWRITE || !hasSavedUsers) {
+                unsaved.add(server);
+            }
+        });
+        for (NodeAddress sentinel : step.sentinels()) {
+            boolean hasSavedUsers = !accounts.labels().containsKey(sentinel) || saveUsers(io, sentinel);
+            if (!io.ask(sentinel, NodeCommand.of("SENTINEL", "FLUSHCONFIG")).isOk() || !hasSavedUsers) {
+                unsaved.add(sentinel);
+            }
+        }
+        io.progress().verifications = unsaved.stream()
+                .map(server -> Verification.unverified(ConfigObstacle.PASSWORD_UNSAVED, server.hostAndPort()))
+                .toList();
+    }
+
+    /** Without an ACL file, the users are part of the configuration file. */
+    private static boolean saveUsers(StepIo io, NodeAddress server) {
+        NodeReply reply = io.ask(server, NodeCommand.of("ACL", "SAVE"));
+        return reply.isOk() || reply.complaint().contains("not configured to use an ACL file");
+    }
+}
