@@ -24,6 +24,7 @@ module org.clusterarium.model {
     exports org.clusterarium.model.preview;
     exports org.clusterarium.model.recording;
     exports org.clusterarium.model.serverlog;
+    exports org.clusterarium.model.setup;
     exports org.clusterarium.model.topology;
     exports org.clusterarium.model.text;
     exports org.clusterarium.model.trace;

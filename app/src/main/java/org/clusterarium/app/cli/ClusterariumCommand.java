@@ -29,6 +29,7 @@ import org.clusterarium.app.cli.cluster.ReplicateCommand;
 import org.clusterarium.app.cli.cluster.ReshardCommand;
 import org.clusterarium.app.cli.cluster.SetConfigCommand;
 import org.clusterarium.app.cli.cluster.SetTimeoutCommand;
+import org.clusterarium.app.cli.cluster.SetupCommand;
 import org.clusterarium.app.cli.incident.IncidentCommand;
 import org.clusterarium.app.cli.incident.ReadLogsCommand;
 import org.clusterarium.app.cli.keys.EditKeyCommand;
@@ -37,6 +38,7 @@ import org.clusterarium.app.cli.keys.KeysReportCommand;
 import org.clusterarium.app.cli.lab.LabRunCommand;
 import org.clusterarium.app.cli.lab.LabTestCommand;
 import org.clusterarium.app.cli.migrate.MigrateCommand;
+import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PlanCommands;
 import org.clusterarium.app.cli.operation.ResumeCommand;
 import org.clusterarium.app.cli.sentinel.SentinelCheckCommand;
@@ -131,7 +133,7 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
             case "cluster" ->
                 group(
                         name,
-                        "check info call slowlog clients config latency key keys hotkeys create fix reshard rebalance add-node remove-node replicate failover"
+                        "check info call slowlog clients config latency key keys hotkeys setup create fix reshard rebalance add-node remove-node replicate failover"
                                 + " add-shard remove-shard replace-host spread maintenance set-timeout set-config"
                                 + " change-password reload-certificates edit-key import backup restore plan apply resume",
                         words,
@@ -169,7 +171,7 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
         if (words.isEmpty() || words.contains(group)) {
             boolean isOne = words.size() > 1 && names.contains(words.get(1));
             for (String name : isOne ? List.of(words.get(1)) : names) {
-                spec.addSubcommand(name, withVersion(command(group + " " + name)));
+                spec.addSubcommand(name, OperationCommand.hideUnusedOptions(withVersion(command(group + " " + name))));
             }
         }
         return spec;
@@ -193,6 +195,7 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
             case "cluster key" -> command = new KeyCommand.Show();
             case "cluster keys" -> command = new KeyCommand.Find();
             case "cluster hotkeys" -> command = new InvestigationCommand.Hotkeys();
+            case "cluster setup" -> command = new SetupCommand();
             case "cluster create" -> command = new CreateCommand();
             case "cluster fix" -> command = new FixCommand();
             case "cluster reshard" -> command = new ReshardCommand();

@@ -13,9 +13,11 @@ import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.preview.SavedPlan;
 import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.Notice;
 import org.clusterarium.views.shell.WindowViewModel;
+import org.clusterarium.views.words.CoverWords;
 
 /**
  * Files with plans: what is staged can be saved, and a file can be chosen or dropped onto the window to be staged. The same files are written
@@ -69,7 +71,25 @@ final class PlanFiles extends WindowFiles {
                         && window.moment().deployment().get().orElse(null) instanceof RemoteSession remote
                 ? plan.withServers(remote.gateway()::sighting)
                 : plan;
-        save(FileKind.PLAN, name, file -> PlanStore.save(stored, file));
+        SavedPlan document = new SavedPlan(stored, cover(plan));
+        save(FileKind.PLAN, name, file -> PlanStore.save(document, file));
+    }
+
+    private Optional<SavedPlan.Cover> cover(Plan plan) {
+        return window.staged()
+                .staged()
+                .get()
+                .filter(staged -> staged.plan().equals(plan))
+                .map(staged -> words(plan)
+                        .cover(
+                                window.moment().deployment().get().orElseThrow().name(),
+                                System.currentTimeMillis(),
+                                staged.picture().topology(),
+                                staged.preview().risks()));
+    }
+
+    private CoverWords words(Plan plan) {
+        return new CoverWords(plan, window.appearance().language().get());
     }
 
     private void open(Path file) {
@@ -79,8 +99,13 @@ final class PlanFiles extends WindowFiles {
     /** @param taker gets the plan on the window's thread */
     private void read(Path chosen, Consumer<Plan> taker) {
         load(FileKind.PLAN, chosen, file -> {
-            Plan plan = PlanStore.load(file);
-            window.onWindowThread(() -> taker.accept(plan));
+            SavedPlan saved = PlanStore.read(file);
+            window.onWindowThread(() -> {
+                saved.cover()
+                        .map(words(saved.plan())::heading)
+                        .ifPresent(heading -> window.showNotice(new Notice(Notice.Severity.INFO, heading)));
+                taker.accept(saved.plan());
+            });
         });
     }
 }

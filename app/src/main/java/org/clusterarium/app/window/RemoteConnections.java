@@ -2,6 +2,7 @@ package org.clusterarium.app.window;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,7 +32,9 @@ import org.clusterarium.app.engine.storage.EventLog;
 import org.clusterarium.app.engine.storage.Keychain;
 import org.clusterarium.app.engine.storage.Settings;
 import org.clusterarium.app.engine.storage.SettingsFile;
+import org.clusterarium.app.engine.storage.SetupFolder;
 import org.clusterarium.app.engine.time.Time;
+import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -44,6 +48,7 @@ import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.setup.Setup;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.migration.MigrationViewModel;
 import org.clusterarium.views.shell.Notice;
@@ -78,6 +83,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         this.recorder = new Recorder(access.history(), this::warn).withJournals(access.journals());
         file.load().settings().connections().forEach(connection -> saved.put(connection.name(), connection));
         this.migrations = new WindowMigrations(access, this);
+        window.onWindowThread(() -> window.setupWriter().set(Optional.of(this::writeFiles)));
         window.onWindowThread(() -> window.fleet()
                 .migration()
                 .set(Optional.of(new MigrationViewModel(migrations, window::onWindowThread))));
@@ -86,6 +92,18 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     @Override
     public synchronized List<ConnectionSettings> saved() {
         return List.copyOf(saved.values());
+    }
+
+    private CompletionStage<String> writeFiles(Setup setup, String folder) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return SetupFolder.write(setup, Path.of(folder));
+                    } catch (IOException e) {
+                        throw new CompletionException(new IOException(Console.explain(e), e));
+                    }
+                },
+                threads);
     }
 
     @Override

@@ -39,6 +39,17 @@ public record ConnectReport(
         return seeds.stream().anyMatch(seed -> seed.trouble().isEmpty());
     }
 
+    /** The seeds that cannot be reached. A server that refuses the login is not among them. */
+    public List<NodeAddress> silentSeeds() {
+        return seeds.stream()
+                .filter(seed -> seed.trouble()
+                        .filter(trouble ->
+                                trouble.kind().isUnreached() && trouble.kind() != Trouble.TroubleKind.SSH_FAILED)
+                        .isPresent())
+                .map(SeedAnswer::seed)
+                .toList();
+    }
+
     /** The address map that reaches every node which was found at another address than it announces. */
     public AddressMap proposal() {
         return AddressMap.of(nodes);

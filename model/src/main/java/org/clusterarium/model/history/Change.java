@@ -22,7 +22,7 @@ public sealed interface Change {
     /**
      * An operation that this program has carried out, on this computer.
      *
-     * @param setting the option that it has set, with its new value; empty if it has set none
+     * @param setting the option that it has set, with its new value; otherwise the nodes that it has changed, unless it moved slots
      * @param slots how many it was to move
      */
     @WireName("Operated")

@@ -138,7 +138,7 @@ public sealed interface IncidentFact {
     /**
      * The user began an operation shortly before the incident, or during it. It is added when the history is read.
      *
-     * @param setting the option that it has set, with its new value; empty if it has set none
+     * @param setting the option that it has set, with its new value; otherwise the nodes that it has changed, unless it moved slots
      * @param slots how many it was to move
      */
     @WireName("OwnChange")

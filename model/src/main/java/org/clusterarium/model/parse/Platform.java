@@ -10,9 +10,10 @@ import java.util.stream.Stream;
  * @param withoutElection the name of a product whose cluster nodes elect no master; empty for all others
  * @param isProvided whether it names a managed service as its operating system
  * @param onlineReplicas the replicas that get its writes now, also those whose address it hides
+ * @param memoryBytes of the machine; 0 if unknown
  */
-public record Platform(String withoutElection, boolean isProvided, int onlineReplicas) {
-    public static final Platform UNKNOWN = new Platform("", false, 0);
+public record Platform(String withoutElection, boolean isProvided, int onlineReplicas, long memoryBytes) {
+    public static final Platform UNKNOWN = new Platform("", false, 0, 0);
 
     private static final Pattern REPLICA = Pattern.compile("slave\\d+");
 
@@ -29,7 +30,8 @@ public record Platform(String withoutElection, boolean isProvided, int onlineRep
                 (int) info.fields().entrySet().stream()
                         .filter(field -> field.getKey().startsWith("slave"))
                         .filter(field -> REPLICA.matcher(field.getKey()).matches() && isReplica(field.getValue()))
-                        .count());
+                        .count(),
+                info.number("total_system_memory").orElse(0));
     }
 
     /** Whether the server only answers as Redis does. This program watches such servers, but does not change their roles or slots. */

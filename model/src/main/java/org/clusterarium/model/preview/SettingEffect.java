@@ -16,6 +16,8 @@ public enum SettingEffect {
     BACKLOG_FILLS(Risk.Level.HIGH),
     /** Less than a tenth of the limit is free. */
     MEMORY_TIGHT(Risk.Level.MEDIUM),
+    /** The machine has less memory than the limit. */
+    MEMORY_ABOVE_MACHINE(Risk.Level.MEDIUM),
     /** The node may delete keys from now on. */
     EVICTION(Risk.Level.MEDIUM),
     /** The master has fewer replicas than the new {@code min-replicas-to-write} requires. */

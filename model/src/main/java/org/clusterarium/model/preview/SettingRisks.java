@@ -145,7 +145,10 @@ final class SettingRisks {
     /** The effect of a new {@code maxmemory}. A cache normally runs at its limit, so raising the limit is harmless. */
     private Optional<SettingEffect> memory(ClusterNode node, long limit) {
         ServerState facts = picture.factsOf(node.id());
-        if (limit == 0 || facts.maxMemoryBytes() > 0 && limit >= facts.maxMemoryBytes()) {
+        long ofMachine = facts.info().map(info -> info.platform().memoryBytes()).orElse(0L);
+        if (ofMachine > 0 && limit > Math.max(ofMachine, facts.bytesWithFullBacklog())) {
+            return Optional.of(SettingEffect.MEMORY_ABOVE_MACHINE);
+        } else if (limit == 0 || facts.maxMemoryBytes() > 0 && limit >= facts.maxMemoryBytes()) {
             return Optional.empty();
         } else if (!facts.hasKeyCount()) {
             return Optional.of(SettingEffect.MEMORY_UNKNOWN);

@@ -78,7 +78,7 @@ public final class RecordFile<T> {
 
     /** Reads a record within other limits than the default ones. */
     public T read(Reader source, TextLimits customLimits) throws IOException {
-        return readRest(open(source, customLimits));
+        return readRest(open(source, customLimits, version));
     }
 
     /** Reads the record from the lines that {@link #open} has returned; nothing may follow it. */
@@ -101,22 +101,24 @@ public final class RecordFile<T> {
             return Optional.empty();
         }
         LineReader lines = new LineReader(name, new StringReader(text), limits);
-        return readVersion(lines) == version || conversion.isEmpty() ? Optional.empty() : Optional.of(convert(lines));
+        return readVersion(lines, version) == version || conversion.isEmpty()
+                ? Optional.empty()
+                : Optional.of(convert(lines));
     }
 
     private String convert(LineReader earlier) throws IOException {
         return magic + " " + version + "\n" + conversion.orElseThrow().convert(earlier);
     }
 
-    private int readVersion(LineReader lines) throws IOException {
+    private int readVersion(LineReader lines, int newest) throws IOException {
         String kind = name.toLowerCase(Locale.ROOT);
         if (!lines.nextLine() || !lines.word().equals(magic)) {
             throw lines.malformed("this is no " + kind + ": it must begin with '" + magic + "'");
         }
         int found = lines.count();
-        if (found > version) {
+        if (found > newest) {
             throw lines.malformed("a later release of Clusterarium wrote this " + kind + " in format " + found
-                    + ", and this release reads up to format " + version + ". Update Clusterarium to open it");
+                    + ", and this release reads up to format " + newest + ". Update Clusterarium to open it");
         } else if (found == 0) {
             throw lines.malformed("there is no format 0");
         }
@@ -126,15 +128,30 @@ public final class RecordFile<T> {
 
     /** Reads the header line, and returns the other lines in the present version. */
     public LineReader open(Reader source) throws IOException {
-        return open(source, limits);
+        return open(source, version);
     }
 
-    private LineReader open(Reader source, TextLimits within) throws IOException {
+    /** As {@link #open(Reader)}, but also accepts later formats that have a {@linkplain #withPreface preface}. */
+    public LineReader open(Reader source, int newest) throws IOException {
+        return open(source, limits, newest);
+    }
+
+    /** The file of the record that stands before this one from a later format on. */
+    public <P> RecordFile<P> withPreface(Class<P> preface, int format) {
+        return new RecordFile<>(name, preface, limits, format, conversion);
+    }
+
+    /** Writes the record behind its preface, which has the header line. */
+    public void append(T record, Appendable out) throws IOException {
+        form.writeNamed(record, writer(out));
+    }
+
+    private LineReader open(Reader source, TextLimits within, int newest) throws IOException {
         LineReader lines = new LineReader(name, source, within);
-        int found = readVersion(lines);
-        return found == version || conversion.isEmpty()
+        int found = readVersion(lines, newest);
+        return found >= version || conversion.isEmpty()
                 ? lines.ofVersion(found).withNames(conversion.isPresent())
-                : open(new StringReader(convert(lines)), within);
+                : open(new StringReader(convert(lines)), within, newest);
     }
 
     /** Returns a writer of lines, for a text that goes on after the record. */

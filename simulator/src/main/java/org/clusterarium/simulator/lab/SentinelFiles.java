@@ -7,7 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
-import org.clusterarium.model.plan.SentinelPlanner;
+import org.clusterarium.model.setup.ServerConfig;
+import org.clusterarium.model.setup.SetupFiles;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
@@ -15,7 +16,7 @@ import org.clusterarium.model.watch.NewLab;
 
 /** Generates the initial configuration files for a lab of masters, replicas and Sentinels. */
 public final class SentinelFiles {
-    private static final String NAME = SentinelPlanner.FIRST_NAME;
+
     /** The {@code failover-timeout} of all masters of a lab. */
     public static final long FAILOVER_TIMEOUT_MILLIS = 10_000;
 
@@ -33,7 +34,7 @@ public final class SentinelFiles {
         }
         for (int master = 0; master < options.masters(); master++) {
             NodeAddress first = take(addresses.hosts(), free, master);
-            masters.put(name(master), first);
+            masters.put(SetupFiles.masterName(master), first);
             for (int copy = 1; copy <= options.replicas(); copy++) {
                 masterOf.put(take(addresses.hosts(), free, master + copy).hostAndPort(), first);
             }
@@ -52,15 +53,11 @@ public final class SentinelFiles {
         throw new IllegalStateException("There are fewer addresses than servers");
     }
 
-    private static String name(int master) {
-        return master == 0 ? NAME : NAME + (master + 1);
-    }
-
     /** Names of the masters, in order. */
     static List<String> names(LabOptions options) {
         List<String> names = new ArrayList<>();
         for (int master = 0; master < options.masters(); master++) {
-            names.add(name(master));
+            names.add(SetupFiles.masterName(master));
         }
         return names;
     }
@@ -72,8 +69,13 @@ public final class SentinelFiles {
      */
     public String server(NodeAddress address, String extraLines) {
         NodeAddress master = masterOf.get(address.hostAndPort());
-        return common(address, extraLines) + "appendonly yes\nsave \"\"\nrepl-diskless-sync-delay 0\n"
-                + (master == null ? "" : "replicaof " + master.host() + " " + master.port() + "\n");
+        ServerConfig config = saving();
+        return common(address, extraLines) + (master == null ? config : config.replicaOf(master)).text();
+    }
+
+    /** Begins the configuration of a server with the persistence of labs. */
+    public static ServerConfig saving() {
+        return new ServerConfig().set("appendonly", "yes").set("save", "").set("repl-diskless-sync-delay", 0);
     }
 
     /** The configuration file of a Sentinel. The arguments are those of {@link #server}. */
@@ -87,14 +89,7 @@ public final class SentinelFiles {
 
     /** The configuration lines that make a Sentinel monitor a master. */
     public static String monitor(String name, NodeAddress master, MonitorSettings settings) {
-        StringBuilder text = new StringBuilder("sentinel monitor " + name + " " + master.host() + " " + master.port()
-                + " " + settings.quorum() + "\n");
-        settings.byOption().forEach((option, value) -> {
-            if (!option.equals("quorum")) {
-                text.append("sentinel " + option + " " + name + " " + value + "\n");
-            }
-        });
-        return text.toString();
+        return new ServerConfig().monitor(name, master, settings).text();
     }
 
     private int quorum() {
@@ -103,8 +98,13 @@ public final class SentinelFiles {
 
     /** The lines with which every server and Sentinel configuration begins. */
     public static String common(NodeAddress address, String extraLines) {
-        return "bind " + address.host() + "\nbind-source-addr " + address.host() + "\nprotected-mode no\nport "
-                + address.port() + "\n" + extraLines;
+        return new ServerConfig()
+                        .set("bind", address.host())
+                        .set("bind-source-addr", address.host())
+                        .set("protected-mode", "no")
+                        .set("port", address.port())
+                        .text()
+                + extraLines;
     }
 
     /**

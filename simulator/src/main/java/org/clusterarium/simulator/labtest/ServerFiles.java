@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.clusterarium.embeddednode.driver.EmbeddedNode;
 import org.clusterarium.embeddednode.driver.NodeTap;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.setup.ServerConfig;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.lab.LabAddresses;
 import org.clusterarium.simulator.lab.LabCore;
@@ -29,8 +30,8 @@ final class ServerFiles {
     private final SentinelFiles group;
     private final Optional<Path> program;
     private final Path root;
-    /** The line that lets a cluster node start without TLS; empty if the server does not know it. */
-    private final String plainBus;
+    /** Whether the server knows the line that lets a cluster node start without TLS. */
+    private final boolean isProtected;
 
     /** @param program a real server; empty for Java nodes */
     ServerFiles(LabOptions options, LabAddresses addresses, Optional<Path> program, Path root)
@@ -39,9 +40,7 @@ final class ServerFiles {
         this.group = new SentinelFiles(options, addresses);
         this.program = program;
         this.root = root;
-        boolean isProtected =
-                options.sentinels() == 0 && program.isPresent() && knowsBusProtection(program.get(), root);
-        plainBus = isProtected ? BUS_PROTECTION + " no\n" : "";
+        isProtected = options.sentinels() == 0 && program.isPresent() && knowsBusProtection(program.get(), root);
     }
 
     /** Gives the option a wrong value, so that every server exits at once. Only one that knows the option names the right values. */
@@ -66,31 +65,21 @@ final class ServerFiles {
         NodeAddress address = announced.address();
         String role = options.sentinels() > 0
                 ? group.server(address, "")
-                : """
-                cluster-enabled yes
-                cluster-port %d
-                cluster-announce-ip %s
-                cluster-announce-port %d
-                cluster-announce-bus-port %d
-                cluster-node-timeout %d
-                appendonly yes
-                save ""
-                repl-diskless-sync-delay 0
-                """.formatted(
-                                hidden.busPort(),
-                                address.host(),
-                                address.port(),
-                                address.busPort(),
-                                options.nodeTimeoutMillis());
+                : SentinelFiles.saving()
+                        .cluster(options.nodeTimeoutMillis(), isProtected)
+                        .set("cluster-port", hidden.busPort())
+                        .set("cluster-announce-ip", address.host())
+                        .set("cluster-announce-port", address.port())
+                        .set("cluster-announce-bus-port", address.busPort())
+                        .text();
         // a busy disk of this machine must not add faults of its own
-        String more = """
-                appendfsync no
-                replica-announce-ip %s
-                replica-announce-port %d
-                masteruser default
-                masterauth %s
-                """.formatted(address.host(), address.port(), Caller.signature(address));
-        return prepare(announced, hidden, role + plainBus + more, false);
+        ServerConfig more = new ServerConfig()
+                .set("appendfsync", "no")
+                .set("replica-announce-ip", address.host())
+                .set("replica-announce-port", address.port())
+                .set("masteruser", "default")
+                .set("masterauth", Caller.signature(address));
+        return prepare(announced, hidden, role + more.text(), false);
     }
 
     /**
@@ -100,21 +89,16 @@ final class ServerFiles {
      */
     Server sentinel(Candidate announced, NodeAddress hidden) throws IOException {
         NodeAddress address = announced.address();
-        String more = """
-                sentinel announce-ip %1$s
-                sentinel announce-port %2$d
-                sentinel failover-timeout %3$s %4$d
-                sentinel auth-user %3$s default
-                sentinel auth-pass %3$s %5$s
-                sentinel sentinel-user default
-                sentinel sentinel-pass %5$s
-                """.formatted(
-                        address.host(),
-                        address.port(),
-                        options.masterNames().getFirst(),
-                        2 * options.nodeTimeoutMillis(),
-                        Caller.signature(address));
-        return prepare(announced, hidden, group.sentinel(address, "") + more, true);
+        String name = options.masterNames().getFirst();
+        ServerConfig more = new ServerConfig()
+                .set("sentinel announce-ip", address.host())
+                .set("sentinel announce-port", address.port())
+                .set("sentinel failover-timeout", name, 2 * options.nodeTimeoutMillis())
+                .set("sentinel auth-user", name, "default")
+                .set("sentinel auth-pass", name, Caller.signature(address))
+                .set("sentinel sentinel-user", "default")
+                .set("sentinel sentinel-pass", Caller.signature(address));
+        return prepare(announced, hidden, group.sentinel(address, "") + more.text(), true);
     }
 
     /** The lines with the hidden address come last, so they replace those with the announced one. */
@@ -122,7 +106,8 @@ final class ServerFiles {
             throws IOException {
         Path folder = Files.createDirectory(root.resolve(address.host() + "-" + hidden.port()));
         String text = settings
-                + SentinelFiles.common(hidden, "dir \"" + folder.toString().replace("\\", "\\\\") + "\"\n");
+                + SentinelFiles.common(
+                        hidden, new ServerConfig().set("dir", folder).text());
         Path file = Files.writeString(folder.resolve("server.conf"), text);
         if (program.isEmpty()) {
             LabCore core = isSentinel ? LabCore.ofSentinel(file, text) : LabCore.ofServer(file, text, options);

@@ -67,6 +67,7 @@ class JsonDocumentTest {
             Map.entry("cluster key", "cli/keys/KeyCommand"),
             Map.entry("cluster edit-key", "cli/keys/EditKeyCommand"),
             Map.entry("cluster set-timeout", "cli/cluster/SetTimeoutCommand"),
+            Map.entry("cluster setup", "cli/cluster/SetupCommand"),
             Map.entry("Plans", "cli/operation/PlanReport"),
             Map.entry("Operations", "cli/operation/OperationReport"),
             Map.entry("cluster resume without an operation", "cli/operation/RecoveryReport"),

@@ -163,7 +163,7 @@ class LabRepairWindowTest {
 
             window.onFx(() -> ((Button) window.find(".doctor-action").getFirst()).fire());
 
-            window.awaitText("wizard-title", "Failover");
+            window.awaitText("wizard-title", "Fail over");
         }
     }
 

@@ -92,14 +92,7 @@ public final class ConfirmView extends StackPane {
         OperationWords words = new OperationWords(texts, names(plan));
         title.setText(texts.get("confirm.title." + wanted.verb(), words.kind(plan), wanted.deployment()));
         // name the steps only for Apply: for an unfinished operation they do not tell what remains to do
-        Parts.showText(
-                what,
-                wanted.verb() == Confirmation.Verb.APPLY
-                        ? texts.get(
-                                "confirm.steps",
-                                words.step(plan.steps().getFirst()),
-                                plan.steps().size() - 1)
-                        : "");
+        Parts.showText(what, wanted.verb() == Confirmation.Verb.APPLY ? String.join("\n", words.gist(plan)) : "");
     }
 
     private NodeNames names(Plan plan) {

@@ -73,6 +73,7 @@ public final class OperationStrip extends VBox {
                         model.running().shown(),
                         plan.staged(),
                         plan.surveying(),
+                        plan.replacement(),
                         plan.problem()));
     }
 
@@ -134,6 +135,7 @@ public final class OperationStrip extends VBox {
 
     private void arrange() {
         List<Node> parts = new ArrayList<>();
+        model.staged().replacement().get().ifPresent(asked -> parts.add(question(asked)));
         if (!model.unfinished().pending().get().isEmpty()) {
             parts.add(unfinished);
         }
@@ -169,6 +171,21 @@ public final class OperationStrip extends VBox {
                         .isPresent());
         operating.set(isRunning && !showsPlan);
         filling.set(showsPlan && !folded.get());
+    }
+
+    private Node question(Replacement asked) {
+        OperationWords words = context.words();
+        HBox note = RunningView.note(
+                Tone.WARN,
+                "mdi2a-alert",
+                "",
+                words.get("replace.question", words.kind(asked.staged()), words.kind(asked.offered())));
+        note.setId("operation-replacement");
+        RunningView.addButtons(
+                note,
+                context.button("replace.replace", "", () -> model.staged().answerReplacement(true), "accent"),
+                context.button("replace.keep", "", () -> model.staged().answerReplacement(false)));
+        return note;
     }
 
     private Node problem(StagingProblem problem) {

@@ -1,21 +1,25 @@
 package org.clusterarium.views.operation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.NodeNaming;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.Quantities;
@@ -24,6 +28,7 @@ import org.clusterarium.views.words.Quantities;
 final class OperationWords {
     private static final Pattern NODE_ID = Pattern.compile("\\b[0-9a-f]{" + NodeId.LENGTH + "}\\b");
     private static final int MAX_RANGES = 4;
+    private static final int MAX_CHANGES = 5;
 
     private final Messages messages;
     private final Quantities quantities;
@@ -101,6 +106,53 @@ final class OperationWords {
     /** What a step does or waits for. */
     String step(PlanStep step) {
         return plans.step(step);
+    }
+
+    /** What a plan changes, in a few lines: the moves in one, who joins, and then the other changes without their preparations. */
+    List<String> gist(Plan plan) {
+        List<String> lines = new ArrayList<>();
+        if (!plan.moves().isEmpty()) {
+            int slots = plan.movedSlots().size();
+            lines.add(get(
+                    "confirm.moves",
+                    get("summary.slots", slots, count(slots)),
+                    few(plan.moves().stream().map(SlotMove::source)),
+                    few(plan.moves().stream().map(SlotMove::target))));
+        }
+        if (!plan.newcomers().isEmpty()) {
+            lines.add(get("confirm.joins", few(plan.newcomers().stream().map(Plan.PlannedNode::id))));
+        }
+        plan.steps().stream().filter(OperationWords::hasOwnLine).map(this::step).forEach(lines::add);
+        if (lines.isEmpty()) {
+            plan.steps().stream().map(this::step).forEach(lines::add);
+        }
+        return lines.size() <= MAX_CHANGES
+                ? lines
+                : Stream.concat(
+                                lines.stream().limit(MAX_CHANGES),
+                                Stream.of(get("confirm.more", lines.size() - MAX_CHANGES)))
+                        .toList();
+    }
+
+    private static boolean hasOwnLine(PlanStep step) {
+        return switch (step) {
+            case PlanStep.MoveSlots _,
+                    PlanStep.Meet _,
+                    PlanStep.SetConfigEpoch _,
+                    PlanStep.CopyFunctions _,
+                    PlanStep.AwaitAgreement _,
+                    PlanStep.AwaitReplica _,
+                    PlanStep.AwaitClients _,
+                    PlanStep.AwaitReturn _,
+                    PlanStep.VerifyRestart _,
+                    SentinelStep.Prefer _ -> false;
+            default -> true;
+        };
+    }
+
+    private String few(Stream<NodeId> nodes) {
+        return new FindingWords(locale(), names, MAX_CHANGES)
+                .nodes(nodes.distinct().toList());
     }
 
     Optional<String> why(Plan plan, SlotMove move) {

@@ -34,13 +34,13 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
                 PlanStaleness.of(plan, picture.topology(), picture.facts()::containsKey));
     }
 
-    /** Adds a plan to the staged one if both are drafts. Otherwise it replaces the staged one. */
-    static Plan merged(Optional<Plan> now, Plan plan, ClusterPicture picture) {
+    /** Adds a plan to the staged one if both are drafts. Empty if it would replace the staged one. */
+    static Optional<Plan> merged(Optional<Plan> now, Plan plan, ClusterPicture picture) {
         Optional<PlanDraft> earlier = now.flatMap(PlanDraft::of);
         Optional<PlanDraft> later = PlanDraft.of(plan);
         return earlier.isPresent() && later.isPresent()
-                ? earlier.get().with(later.get()).plan(picture)
-                : plan;
+                ? Optional.of(earlier.get().with(later.get()).plan(picture))
+                : Optional.of(plan).filter(any -> now.isEmpty() || now.get().equals(plan));
     }
 
     StagedPlan seenWith(DeploymentSnapshot snapshot) {

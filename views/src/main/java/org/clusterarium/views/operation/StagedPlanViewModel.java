@@ -50,6 +50,8 @@ public final class StagedPlanViewModel {
     private final ReadOnlyObjectWrapper<Optional<StagedPlan>> staged = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Optional<StagingProblem>> problem =
             new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<Replacement>> replacement =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyBooleanWrapper surveying = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper undoable = new ReadOnlyBooleanWrapper();
     private final Deque<Optional<Plan>> undoStack = new ArrayDeque<>();
@@ -87,7 +89,12 @@ public final class StagedPlanViewModel {
         surveyTracker = new SurveyTracker(windowThread);
         keyScan = new PreviewScan(moment, windowThread);
         method = new MethodChoice(moment, windowThread);
-        staged.subscribe(shown -> method.follow(shown.map(StagedPlan::plan)));
+        staged.subscribe(shown -> {
+            method.follow(shown.map(StagedPlan::plan));
+            replacement.set(replacement
+                    .get()
+                    .filter(asked -> shown.map(StagedPlan::plan).equals(Optional.of(asked.staged()))));
+        });
         method.atomic().subscribe((before, after) -> previewAgain());
         moment.deployment().subscribe(this::switchDeployment);
         moment.snapshot().subscribe(this::updateStaleness);
@@ -133,24 +140,57 @@ public final class StagedPlanViewModel {
     }
 
     /**
-     * Stages a plan from a wizard or a file. It is merged with the staged plan if both only move slots and assign replicas. Otherwise it replaces it, which
-     * {@link #undo()} reverts.
+     * Stages a plan from a wizard or a file. It is merged with the staged plan if both only move slots and assign replicas. Otherwise it becomes the
+     * {@link #replacement()}.
      */
     public void stage(Plan plan) {
-        edit((now, seen) -> Optional.of(StagedPlan.merged(now, plan, seen.picture())));
+        offer(plan, () -> {});
+    }
+
+    private void offer(Plan plan, Runnable afterwards) {
+        edit((now, seen) -> {
+            Optional<Plan> merged = StagedPlan.merged(now, plan, seen.picture());
+            replacement.set(now.filter(any -> merged.isEmpty() && !plan.isEmpty())
+                    .map(old -> new Replacement(old, plan, afterwards)));
+            return merged.or(() -> now);
+        });
+        if (replacement.get().isEmpty()) {
+            afterwards.run();
+        }
+    }
+
+    /** The question whether a new plan shall replace the staged one; empty if there is none. */
+    public ReadOnlyObjectProperty<Optional<Replacement>> replacement() {
+        return replacement.getReadOnlyProperty();
+    }
+
+    /** Answers the {@link #replacement()}. {@link #undo()} brings a replaced plan back. */
+    public void answerReplacement(boolean replaces) {
+        Optional<Replacement> asked = replacement.get().filter(any -> replaces);
+        replacement.set(Optional.empty());
+        asked.ifPresent(wanted -> {
+            edit((now, seen) -> Optional.of(wanted.offered()));
+            wanted.afterwards().run();
+        });
     }
 
     /** Stages a plan together with the survey that it was made from, so that no new survey is needed. */
     public void stage(Plan plan, ClusterSurvey plannedFrom) {
+        stage(plan, plannedFrom, () -> {});
+    }
+
+    /** @param afterwards does not run if the user keeps the staged plan */
+    public void stage(Plan plan, ClusterSurvey plannedFrom, Runnable afterwards) {
         survey = Optional.of(plannedFrom);
         isSurveyOutdated = false;
-        stage(plan);
+        offer(plan, afterwards);
     }
 
     /** Stages a plan that {@link #resurvey} makes again with this planner. */
     void stage(Plan plan, ClusterSurvey plannedFrom, Function<ClusterSurvey, Plan> planner) {
-        lastPlanner = Map.of(plan, planner);
-        stage(plan, plannedFrom);
+        stage(plan, plannedFrom, () -> {
+            lastPlanner = Map.of(plan, planner);
+        });
     }
 
     /** Stages moving slots from their owners to a master. */

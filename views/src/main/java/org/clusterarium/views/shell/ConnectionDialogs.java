@@ -2,14 +2,17 @@ package org.clusterarium.views.shell;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.RemoteConnection;
+import org.clusterarium.model.setup.Setup;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.wizard.connect.ConnectView;
@@ -20,6 +23,8 @@ import org.clusterarium.views.wizard.connect.NotificationsView;
 import org.clusterarium.views.wizard.connect.NotificationsViewModel;
 import org.clusterarium.views.wizard.newlab.NewLabView;
 import org.clusterarium.views.wizard.newlab.NewLabViewModel;
+import org.clusterarium.views.wizard.setup.SetupView;
+import org.clusterarium.views.wizard.setup.SetupViewModel;
 import org.clusterarium.views.words.Messages;
 
 /** The overlay that holds the dialogs for connections and new labs. It stays empty while the application offers none. */
@@ -29,7 +34,8 @@ final class ConnectionDialogs extends StackPane {
     private final ModeSwitchViewModel modeSwitch;
     private Optional<ModeSwitchView> modeView = Optional.empty();
     private final Subscription subscription;
-    private Consumer<String> onCreate = name -> {};
+    private ObjIntConsumer<String> onCreate = (name, replicas) -> {};
+    private Optional<SetupView> setup = Optional.empty();
     private Optional<ConnectView> connectView = Optional.empty();
     private Optional<ConnectViewModel> connect = Optional.empty();
     private final NewLabViewModel newLab;
@@ -68,13 +74,14 @@ final class ConnectionDialogs extends StackPane {
         modeView.ifPresent(ModeSwitchView::dispose);
         connectView.ifPresent(ConnectView::dispose);
         labView.ifPresent(NewLabView::dispose);
+        setup.ifPresent(SetupView::dispose);
     }
 
     private void offer(Optional<Connections> connections) {
         connectView.ifPresent(ConnectView::dispose);
         connectView = Optional.empty();
         connect = connections.map(known -> new ConnectViewModel(known, window.windowThread(), texts.locale()));
-        connect.ifPresent(model -> model.setOnCreate(name -> onCreate.accept(name)));
+        connect.ifPresent(model -> model.setOnCreate(name -> onCreate.accept(name, Setup.Layout.CLUSTER.replicas())));
         getChildren().clear();
         modeView.ifPresent(getChildren()::add);
         labView.ifPresent(getChildren()::add);
@@ -109,6 +116,7 @@ final class ConnectionDialogs extends StackPane {
     boolean isOpen() {
         return modeSwitch.asking().get().isPresent()
                 || newLab.isOpen().get()
+                || setup.filter(SetupView::isVisible).isPresent()
                 || notifications.filter(NotificationsView::isVisible).isPresent()
                 || connect.filter(model -> model.open().get()).isPresent();
     }
@@ -120,6 +128,29 @@ final class ConnectionDialogs extends StackPane {
             labView.ifPresent(getChildren()::add);
         }
         newLab.open();
+    }
+
+    /** Opens the dialog that writes the files of new servers, with the layout of the lab that is shown. */
+    void openSetup() {
+        setup.ifPresent(SetupView::dispose);
+        setup.ifPresent(getChildren()::remove);
+        setup = window.setupWriter().get().map(writer -> {
+            SetupViewModel model = new SetupViewModel(
+                    writer,
+                    window.connections().get().orElseThrow(),
+                    window.windowThread(),
+                    CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS),
+                    onCreate,
+                    texts.locale());
+            window.moment()
+                    .deployment()
+                    .get()
+                    .flatMap(Deployment::lab)
+                    .ifPresent(lab -> model.startFrom(window.moment().snapshot().get()));
+            return new SetupView(model);
+        });
+        setup.ifPresent(getChildren()::add);
+        setup.ifPresent(SetupView::takeFocus);
     }
 
     void openNotifications() {
@@ -146,8 +177,8 @@ final class ConnectionDialogs extends StackPane {
         withView().ifPresent(ConnectViewModel::openToCreate);
     }
 
-    /** Sets the callback that receives the name of a connection whose empty servers are to form a new cluster. */
-    void setOnCreate(Consumer<String> action) {
+    /** Sets the callback that receives the name of a connection whose empty servers are to form a new cluster, and the replicas to propose. */
+    void setOnCreate(ObjIntConsumer<String> action) {
         onCreate = action;
     }
 

@@ -340,6 +340,7 @@ final class TopBarView extends HBox {
                 .forEach(saved -> items.add(item(
                         messages.get("picker.connect", saved.name(), labelOf(saved)), () -> dialogs.openSaved(saved))));
         items.add(item(messages.get("picker.new"), dialogs::openNew));
+        items.add(item(messages.get("action.setUpServers"), dialogs::openSetup));
         items.add(item(messages.get("picker.create"), dialogs::openToCreate));
         window.fleet()
                 .migration()

@@ -179,6 +179,7 @@ final class WindowActions {
                 dialogs.current().isPresent() ? Optional.empty() : Optional.of(messages.get("obstacle.notConnected"));
         registry.add("connect", "Shortcut+N", needsConnections, dialogs::openNew);
         registry.add("notifications", "", needsConnections, dialogs::openNotifications);
+        registry.add("setUpServers", "", needsConnections, dialogs::openSetup);
         registry.add("createCluster", "", needsConnections, dialogs::openToCreate);
         registry.add(
                 "migrate",

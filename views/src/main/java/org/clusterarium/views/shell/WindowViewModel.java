@@ -18,6 +18,7 @@ import javafx.collections.ObservableList;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.setup.SetupWriter;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Labs;
@@ -76,6 +77,7 @@ public final class WindowViewModel {
     private final ObjectProperty<Optional<ProgramActions>> program = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<ConnectionSettings>> passwordWanted =
             new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<SetupWriter>> setupWriter = new SimpleObjectProperty<>(Optional.empty());
     private final FleetViewModel fleet = new FleetViewModel(deployments, connections::get);
     private final OperationsViewModel operations;
     private final HealthViewModel health;
@@ -370,6 +372,11 @@ public final class WindowViewModel {
     /** Saves a plan as a file; set by the application, empty while unavailable. Must not block. */
     public ObjectProperty<Optional<Consumer<Plan>>> savePlan() {
         return savePlan;
+    }
+
+    /** Saves the files of new servers; set by the application, empty while unavailable. */
+    public ObjectProperty<Optional<SetupWriter>> setupWriter() {
+        return setupWriter;
     }
 
     /** Saves a table as CSV; set by the application, empty while unavailable. Must not block. */

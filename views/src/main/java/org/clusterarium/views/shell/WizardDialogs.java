@@ -35,6 +35,7 @@ import org.clusterarium.views.wizard.catalog.WizardCatalog;
 import org.clusterarium.views.wizard.catalog.WizardForms;
 import org.clusterarium.views.wizard.catalog.WizardGate;
 import org.clusterarium.views.wizard.catalog.WizardKind;
+import org.clusterarium.views.wizard.create.CreateViewModel;
 import org.clusterarium.views.wizard.rebalance.RebalanceViewModel;
 
 /** The overlay that holds the wizards, and the menu items and actions that open them. A wizard that cannot be opened shows the reason. */
@@ -45,6 +46,7 @@ final class WizardDialogs extends StackPane {
     private final WizardViewModel frame;
     private final Subscription deployments;
     private Optional<String> connectionAwaitingCreation = Optional.empty();
+    private int awaitedReplicas;
     private Optional<WizardView> view = Optional.empty();
 
     /** Whether a node starts whose plan has not begun. A double click must not start a second one. */
@@ -76,7 +78,8 @@ final class WizardDialogs extends StackPane {
     }
 
     /** Opens the wizard that makes a cluster as soon as the connection to its empty servers is shown. */
-    void createWhenConnected(String connection) {
+    void createWhenConnected(String connection, int replicas) {
+        awaitedReplicas = replicas;
         connectionAwaitingCreation = Optional.of(connection);
     }
 
@@ -84,6 +87,9 @@ final class WizardDialogs extends StackPane {
         if (connectionAwaitingCreation.equals(Optional.of(shown.name()))) {
             connectionAwaitingCreation = Optional.empty();
             create();
+            if (frame.request().get().orElse(null) instanceof CreateViewModel wizard) {
+                wizard.propose(awaitedReplicas);
+            }
         }
     }
 
@@ -255,9 +261,11 @@ final class WizardDialogs extends StackPane {
     }
 
     private void stage(StagedPlanViewModel staged, Plan plan, ClusterSurvey survey) {
-        staged.stage(plan, survey);
-        if (!plan.moves().isEmpty()) {
-            staged.method().atomic().set(frame.method().atomic().get());
-        }
+        boolean isAtomic = frame.method().atomic().get();
+        staged.stage(plan, survey, () -> {
+            if (!plan.moves().isEmpty()) {
+                staged.method().atomic().set(isAtomic);
+            }
+        });
     }
 }

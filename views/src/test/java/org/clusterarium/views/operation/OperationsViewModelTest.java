@@ -152,6 +152,7 @@ class OperationsViewModelTest {
         assertThat(operations.obstacleToApply()).isEmpty();
 
         operations.staged().stage(setting(PlanKind.CONFIGURE, option, second));
+        operations.staged().answerReplacement(true);
         assertThat(operations.obstacleToApply()).contains(Obstacle.UNACCEPTED);
     }
 

@@ -226,12 +226,19 @@ class StagedPlanViewModelTest {
     }
 
     @Test
-    void aPlanThatDoesMoreThanMovingSlotsTakesThePlaceOfTheStagedOneAndNothingIsDraggedIntoIt() {
+    void aPlanThatDoesMoreThanMovingSlotsReplacesTheStagedOneOnlyOnRequestAndNothingIsDraggedIntoIt() {
         staged.stageSlots(SOME, HOST02_6381);
         Plan failover = FailoverPlanner.plan(
                 plan().picture(), new FailoverRequest(HOST01_6381, Optional.of(HOST03_6382), false));
 
         staged.stage(failover);
+        assertThat(staged.replacement().get().orElseThrow().offered()).isEqualTo(failover);
+        staged.answerReplacement(false);
+        assertThat(plan().plan().movedSlots()).isEqualTo(SOME);
+
+        staged.stage(failover);
+        staged.answerReplacement(true);
+        assertThat(staged.replacement().get()).isEmpty();
         assertThat(plan().plan()).isEqualTo(failover);
 
         staged.stageSlots(SOME, HOST02_6381);

@@ -7,6 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.operation.OperationCommand;
 import org.clusterarium.app.cli.operation.PreviewedPlan;
@@ -53,6 +54,11 @@ public final class BackupCommands {
         private boolean fromReplicas;
 
         private boolean replacesBackup;
+
+        @Override
+        public Set<String> unusedOptions() {
+            return Set.of("--pipeline", "--big-keys", "--evict", "--stop-writes");
+        }
 
         @Override
         protected ConnectionRequest servers() {

@@ -3,6 +3,7 @@ package org.clusterarium.app.cli.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import org.clusterarium.app.cli.base.SourceLogin;
 import org.clusterarium.app.cli.operation.OperationCommand;
@@ -56,6 +57,11 @@ public final class ImportCommand extends OperationCommand.Throttled {
 
     @Mixin
     private final SourceLogin login = new SourceLogin();
+
+    @Override
+    public Set<String> unusedOptions() {
+        return OF_SLOT_MOVES;
+    }
 
     @Override
     protected ConnectionRequest servers() {

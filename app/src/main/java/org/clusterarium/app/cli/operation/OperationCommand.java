@@ -45,8 +45,10 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.operation.Confirmation;
 import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -55,6 +57,7 @@ import picocli.CommandLine.ParameterException;
 public abstract class OperationCommand extends ServerCommand {
     private static final String DEFAULT_PIPELINE = "64";
     private static final int MIN_TIMEOUT_MILLIS = 100;
+    protected static final Set<String> OF_SLOT_MOVES = Set.of("--pipeline", "--big-keys");
 
     @Option(
             names = {"--yes", "--cluster-yes"},
@@ -72,7 +75,7 @@ public abstract class OperationCommand extends ServerCommand {
     @Option(
             names = {"--save", "--plan"},
             paramLabel = "FILE",
-            description = "Save the plan, for 'cluster apply' or the window.")
+            description = "Save the plan, for 'cluster apply' or the window. Without --yes, nothing is changed.")
     private Optional<Path> planFile = Optional.empty();
 
     @Option(
@@ -94,6 +97,8 @@ public abstract class OperationCommand extends ServerCommand {
 
     @Mixin
     private final LockOption lockOption = new LockOption();
+
+    private String deployment = "";
 
     /**
      * Checks the arguments and returns the request to connect to the servers that they name.
@@ -140,9 +145,32 @@ public abstract class OperationCommand extends ServerCommand {
         return risks.accepted();
     }
 
+    /** Options that this command accepts like all operations, but that have no effect on it. Its help leaves them out. */
+    public Set<String> unusedOptions() {
+        return OF_SLOT_MOVES;
+    }
+
+    /** Hides the {@link #unusedOptions} of an operation. Scripts can still pass them. */
+    public static CommandLine hideUnusedOptions(CommandLine line) {
+        CommandLine.Model.CommandSpec command = line.getCommandSpec();
+        if (command.userObject() instanceof OperationCommand operation) {
+            for (String name : operation.unusedOptions()) {
+                CommandLine.Model.OptionSpec option = command.findOption(name);
+                command.remove(option).addOption(option.toBuilder().hidden(true).build());
+            }
+        }
+        return line;
+    }
+
+    private boolean onlySaves() {
+        return planFile.isPresent() && !yes;
+    }
+
     @Override
     protected final int run() throws IOException {
+        dryRun |= onlySaves();
         ConnectionRequest request = servers();
+        deployment = request.saved().orElseGet(request.settings()::name);
         if (timeoutMillis < MIN_TIMEOUT_MILLIS) {
             throw usageError("--timeout needs at least " + MIN_TIMEOUT_MILLIS + " ms.");
         } else if (openSlots < 1) {
@@ -254,13 +282,16 @@ public abstract class OperationCommand extends ServerCommand {
     /** Saves and prints the plan, and runs it unless this is a dry run. Returns the exit code. */
     protected int perform(Session session, PreviewedPlan planned) throws IOException {
         if (planFile.isPresent()) {
-            PlanStore.save(planned.plan().withServers(session.gateway().forSteps()::sighting), planFile.get());
+            PlanStore.save(planned.asDocument(deployment, session), planFile.get());
         }
         if (!dryRun && planned.plan().isEmpty() && planned.plan().kind() == PlanKind.FIX) {
             lockOption.takeAndRelease(session, PlanKind.FIX);
         }
         if (dryRun || planned.plan().isEmpty()) {
             PlanReport.print(console, planned);
+            if (onlySaves() && !console.json()) {
+                console.println("Nothing was changed. The plan is saved in " + planFile.orElseThrow() + ".");
+            }
             return planned.plan().isEmpty() || mayBegin(session, planned) ? 0 : 1;
         }
         // until the plan begins, Ctrl-C prints that nothing was changed
@@ -453,6 +484,11 @@ public abstract class OperationCommand extends ServerCommand {
     public abstract static class Throttled extends OperationCommand {
         @Mixin
         private final PaceOption throttle = new PaceOption();
+
+        @Override
+        public Set<String> unusedOptions() {
+            return Set.of();
+        }
 
         @Override
         PreviewedPlan withOptions(PreviewedPlan planned) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.app.cli.base.ServerCommand;
@@ -16,8 +17,10 @@ import org.clusterarium.app.engine.storage.PlanStore;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.preview.SavedPlan;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.views.words.CoverWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -44,9 +47,13 @@ public final class PlanCommands {
         @Override
         protected int run() throws IOException {
             Optional<ConnectionRequest> request = requestIfNamed(seeds);
-            Plan saved = PlanStore.load(plan);
+            SavedPlan file = PlanStore.read(plan);
+            Plan saved = file.plan();
+            if (!console.json()) {
+                file.cover().map(new CoverWords(saved, Locale.ENGLISH)::heading).ifPresent(console::println);
+            }
             if (request.isEmpty()) {
-                new PlanReport(console, saved, ClusterTopology.EMPTY).steps();
+                new PlanReport(console, saved, ClusterTopology.EMPTY).steps(file.cover());
                 return 0;
             }
             Session session = connect(request.get(), ConnectionMode.OBSERVE, "");

@@ -19,6 +19,7 @@ import org.clusterarium.model.preview.PlanPreview.NodeChange;
 import org.clusterarium.model.preview.PlanPreview.NodeState;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.preview.RiskCheck;
+import org.clusterarium.model.preview.SavedPlan;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -26,6 +27,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ShortNames;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.words.CoverWords;
 import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.Quantities;
 import org.jspecify.annotations.Nullable;
@@ -52,14 +54,19 @@ final class PlanReport {
         new PlanReport(console, planned.plan(), planned.topology()).printWithPreview(planned);
     }
 
-    /** Prints only the steps, without a preview. */
-    void steps() {
-        console.printResult(() -> document(null), this::printSteps);
+    /** Prints the steps and what the file has kept, without a preview. */
+    void steps(Optional<SavedPlan.Cover> cover) {
+        console.printResult(() -> document(null, cover), () -> {
+            printSteps();
+            cover.map(new CoverWords(plan, Locale.ENGLISH)::sections)
+                    .orElse(List.of())
+                    .forEach(console::println);
+        });
     }
 
     private void printWithPreview(PreviewedPlan planned) {
         PlanPreview preview = planned.preview();
-        console.printResult(() -> document(preview(preview, planned.notes())), () -> {
+        console.printResult(() -> document(preview(preview, planned.notes()), Optional.empty()), () -> {
             boolean isExplained = plan.isEmpty() && !planned.notes().isEmpty();
             if (plan.kind() == PlanKind.FIX && isExplained) {
                 console.println("Nothing can be repaired now without a person's decision:");
@@ -153,7 +160,7 @@ final class PlanReport {
                 .orElse(id.value());
     }
 
-    private Document document(@Nullable Preview preview) {
+    private Document document(@Nullable Preview preview, Optional<SavedPlan.Cover> cover) {
         return new Document(
                 plan.kind(),
                 plan.movedSlots().size(),
@@ -165,6 +172,7 @@ final class PlanReport {
                 plan.steps().stream()
                         .map(step -> new Step(WireNames.of(step), text(step)))
                         .toList(),
+                cover,
                 preview);
     }
 
@@ -194,6 +202,7 @@ final class PlanReport {
             List<Move> moves,
             Optional<Loads> balance,
             List<Step> steps,
+            Optional<SavedPlan.Cover> cover,
             @JsonUnwrapped @Nullable Preview preview) {}
 
     record Move(NodeId from, NodeId to, int count, SlotSet slots, Optional<String> why) {}

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.preflight.MoveRisks;
 import org.clusterarium.app.engine.session.PlainNames;
+import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -33,10 +34,12 @@ import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.preview.SavedPlan;
 import org.clusterarium.model.preview.SettingEffect;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.words.CoverWords;
 import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.Quantities;
 
@@ -90,6 +93,17 @@ public record PreviewedPlan(
                 .map(risk -> risk instanceof Risk.ByServers moved ? moved.slots() : SlotSet.EMPTY));
         return PlanPreview.of(plan, found.applyTo(survey.picture()), rates, byServers)
                 .with(found);
+    }
+
+    /** The plan with all that its file keeps. */
+    SavedPlan asDocument(String deployment, Session session) {
+        SavedPlan.Cover cover = new CoverWords(plan, Locale.ENGLISH)
+                .cover(
+                        deployment,
+                        survey.timeMicros() / 1_000,
+                        topology(),
+                        preview().risks());
+        return new SavedPlan(plan.withServers(session.gateway().forSteps()::sighting), Optional.of(cover));
     }
 
     /** The deployment before the plan. */

@@ -256,7 +256,7 @@ public final class ResumeCommand extends ServerCommand {
         if (back.isEmpty() && !recovery.left().isEmpty() && !console.json()) {
             return new RecoveryReport(console, views, state.operation().plan().nodes()).printIrreversible(recovery);
         }
-        new PlanReport(console, back, now).steps();
+        new PlanReport(console, back, now).steps(Optional.empty());
         return back.isEmpty() && recovery.left().isEmpty() ? 0 : 1;
     }
 

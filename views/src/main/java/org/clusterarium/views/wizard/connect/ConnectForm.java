@@ -188,7 +188,7 @@ public final class ConnectForm {
     }
 
     /** No shell reads these fields, so the form itself takes a leading {@code ~} for the home folder. */
-    private static String fileName(StringProperty field) {
+    public static String fileName(StringProperty field) {
         String typed = field.get().strip();
         return typed.startsWith("~/") || typed.startsWith("~\\")
                 ? System.getProperty("user.home") + typed.substring(1)

@@ -31,6 +31,7 @@ public final class CreateViewModel extends WizardRequest {
     private final ObjectProperty<Integer> replicas = new SimpleObjectProperty<>(0);
     private final AddressInputParser parser;
     private List<EmptyNode> nodes = List.of();
+    private int proposedReplicas = 1;
 
     /** @param servers the addresses that are filled in at first */
     public CreateViewModel(List<NodeAddress> servers, Locale language) {
@@ -39,6 +40,11 @@ public final class CreateViewModel extends WizardRequest {
         addresses.set(servers.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining("\n")));
         watch(() -> nodes = List.of(), addresses);
         watch(replicas);
+    }
+
+    /** Proposes this number of replicas for each master instead of one. */
+    public void propose(int replicasOfEach) {
+        proposedReplicas = replicasOfEach;
     }
 
     @Override
@@ -67,8 +73,9 @@ public final class CreateViewModel extends WizardRequest {
     private void useNodes(List<EmptyNode> found) {
         nodes = found;
         List<Integer> possible = possibleReplicas();
-        // propose one replica for each master, or none if there are too few servers
-        replicas.set(possible.get(Math.min(1, possible.size() - 1)));
+        // propose fewer replicas if there are too few servers
+
+        replicas.set(possible.get(Math.min(proposedReplicas, possible.size() - 1)));
         changed();
     }
 

@@ -34,7 +34,7 @@ class WizardGateTest {
                 Health.of(List.of(new ReplicationFinding.OtherProduct("Kvrocks")), Health.Circumstances.DEFAULT);
         WizardGate gate = new WizardGate(bench.moment(), () -> Optional.of(health), Locale.ENGLISH);
 
-        assertThat(gate.label(WizardKind.FAILOVER)).isEqualTo("Failover… (use the tools of Kvrocks)");
+        assertThat(gate.label(WizardKind.FAILOVER)).isEqualTo("Fail over… (use the tools of Kvrocks)");
         assertThat(gate.obstacle(WizardKind.RESHARD)).isPresent();
     }
 }

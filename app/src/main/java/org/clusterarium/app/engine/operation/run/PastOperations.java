@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads from the journals which operations this program has carried out. The window and the command line write the same journals. */
 public final class PastOperations implements HistoryStore.OperationSource {
+    private static final int MAX_NAMED = 3;
+
     private final Path folder;
 
     /** Journals that have not changed are read only once. */
@@ -72,6 +74,34 @@ public final class PastOperations implements HistoryStore.OperationSource {
         }
     }
 
+    /** The addresses of the first nodes whose role, membership or slots the plan changes. */
+    private static String changedNodes(Plan plan) {
+        List<String> addresses = plan.steps().stream()
+                .flatMap(step -> switch (step) {
+                    case PlanStep.Failover failover -> Stream.of(failover.replica());
+                    case SentinelStep.FailOver failover ->
+                        Stream.of(failover.isOpen() ? failover.master() : failover.replica());
+                    case PlanStep.Replicate replicate -> Stream.of(replicate.node());
+                    case PlanStep.Meet meet -> Stream.of(meet.node());
+                    case PlanStep.Forget forget -> Stream.of(forget.node());
+                    case PlanStep.Detach detach -> Stream.of(detach.node());
+                    case PlanStep.AddSlots slots -> Stream.of(slots.node());
+                    case PlanStep.ClaimSlots slots -> Stream.of(slots.node());
+                    case PlanStep.YieldSlots slots -> Stream.of(slots.node());
+                    case PlanStep.CloseSlots slots -> Stream.of(slots.node());
+                    case PlanStep.MoveKeys keys -> Stream.of(keys.source());
+                    case PlanStep.DeleteCopies copies -> Stream.of(copies.node());
+                    default -> Stream.<NodeId>empty();
+                })
+                .distinct()
+                .flatMap(id -> plan.node(id).stream())
+                .map(node -> node.address().hostAndPort())
+                .toList();
+        return addresses.size() <= MAX_NAMED
+                ? String.join(", ", addresses)
+                : String.join(", ", addresses.subList(0, MAX_NAMED)) + ", …";
+    }
+
     private static Change.Operated operation(OperationJournal journal) {
         Plan plan = journal.state().operation().plan();
         String setting = plan.steps().stream()
@@ -83,7 +113,7 @@ public final class PastOperations implements HistoryStore.OperationSource {
                     default -> Stream.<String>empty();
                 })
                 .findFirst()
-                .orElse("");
+                .orElseGet(() -> plan.moves().isEmpty() ? changedNodes(plan) : "");
         return new Change.Operated(
                 journal.entries().getFirst().timeMillis() * 1_000,
                 journal.entries().getLast().timeMillis() * 1_000,
