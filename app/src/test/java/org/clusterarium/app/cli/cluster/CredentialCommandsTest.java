@@ -198,6 +198,43 @@ class CredentialCommandsTest {
     }
 
     @Test
+    @Tag("nightly")
+    void aServerThatDiesDuringTheWaitKeepsTheOldPasswordValidAndCatchesUp() throws IOException {
+        List<RedisProcess> nodes = servers.cluster(3, 3);
+        RedisProcess seed = nodes.getFirst();
+        RedisProcess replica = nodes.getLast();
+        Path file = replica.folder().resolve("server.conf");
+        String before = Files.readString(file);
+        run("", "change-password", seed, "--new-pass-file", nextFile, "--yes");
+
+        replica.kill();
+        assertThat(run("yes\n", "resume", seed, "--new-pass-file", nextFile)).isNotZero();
+        assertThat(nodes.subList(0, 5)).allMatch(node -> accepts(node, PASSWORD) && accepts(node, NEXT));
+
+        // as if its file came from a template
+        Files.writeString(file, before);
+        replica.startAgain();
+        Await.until(
+                "all see the replica again",
+                () -> nodes.stream()
+                        .noneMatch(node -> node.ask("CLUSTER", "NODES").contains("fail")));
+        assertThat(run("yes\n", "resume", seed, "--new-pass-file", nextFile))
+                .as(commands.said())
+                .isZero();
+        assertThat(nodes)
+                .allMatch(node -> !accepts(node, PASSWORD)
+                        && accepts(node, NEXT)
+                        && masterauth(node).equals(NEXT));
+
+        Files.writeString(folder.resolve("password"), NEXT);
+        Await.until(
+                "the cluster is healthy",
+                30,
+                () -> run("", "check", seed, "--accept", "RestartsEmpty") == 0,
+                commands::said);
+    }
+
+    @Test
     void certificatesThatEndAreFoundAndReloadedUntilOneIsBad() {
         List<String> hosts = List.of(TestNames.host(1), TestNames.host(2));
         hosts.forEach(host -> servers.certificates().sign(host, 29));
