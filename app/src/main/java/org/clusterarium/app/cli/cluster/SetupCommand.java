@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code cluster setup}. */
 @Command(
         name = "setup",
+        mixinStandardHelpOptions = true,
         description = {
             "Writes the files for new servers: configurations with a password, and systemd units or Compose files.",
             "It installs nothing and connects to no host."
