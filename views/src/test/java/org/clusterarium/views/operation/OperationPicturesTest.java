@@ -256,6 +256,20 @@ class OperationPicturesTest {
     }
 
     @Test
+    void aNewPlanAsksBeforeItReplacesTheStagedOne() {
+        picture("operation-replace-light-zh", Theme.LIGHT, Locale.SIMPLIFIED_CHINESE, 100, window -> {
+            stage(window);
+            window.staged()
+                    .stage(MaintenancePlanner.plan(
+                            SampleOperations.survey(window.moment().snapshot().get())
+                                    .picture(),
+                            List.of("host01"),
+                            true));
+            assertThat(window.staged().replacement().get()).isPresent();
+        });
+    }
+
+    @Test
     void handedOverLight() {
         picture("operation-handover-light", Theme.LIGHT, Locale.ENGLISH, 100, window -> {
             Plan plan = MaintenancePlanner.plan(
