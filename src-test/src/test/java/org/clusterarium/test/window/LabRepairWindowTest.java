@@ -154,7 +154,7 @@ class LabRepairWindowTest {
             lab.inject(new Fault.BootHost("host01"));
             window.awaitText("health-reason", "2 of 3 masters are on host0");
             window.press("show.state");
-            window.awaitText("doctor", "Promote a replica");
+            window.awaitText("doctor", "Spread masters and replicas");
             Await.until(
                     "one finding is left",
                     TIMEOUT_SECONDS,
@@ -163,7 +163,7 @@ class LabRepairWindowTest {
 
             window.onFx(() -> ((Button) window.find(".doctor-action").getFirst()).fire());
 
-            window.awaitText("wizard-title", "Fail over");
+            window.awaitText("wizard-title", "Spread masters and replicas");
         }
     }
 
