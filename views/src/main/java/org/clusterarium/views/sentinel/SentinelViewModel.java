@@ -16,7 +16,6 @@ import org.clusterarium.views.words.NodeNames;
 
 /** The view model of the Sentinel page: the Sentinels' reports at the displayed moment, and the actions that stage plans. */
 public final class SentinelViewModel {
-    private final MomentViewModel moment;
     private final Messages texts;
     private final PlanStager plans;
     private final ZoneId zone;
@@ -29,7 +28,6 @@ public final class SentinelViewModel {
      * @param windowThread runs a task later on the window's thread
      */
     public SentinelViewModel(MomentViewModel moment, Messages texts, ZoneId zone, Executor windowThread) {
-        this.moment = moment;
         this.texts = texts;
         this.plans = new PlanStager(moment, texts.locale(), windowThread, problem::set);
         this.zone = zone;
