@@ -33,7 +33,7 @@ public final class SlotSet {
 
     /** @throws IllegalArgumentException for a slot outside 0 … 16383 */
     public static SlotSet ofSlots(Collection<Integer> slots) {
-        BitSet bits = new BitSet(HashSlot.COUNT);
+        BitSet bits = new BitSet(slots.isEmpty() ? 0 : HashSlot.COUNT);
         slots.forEach(slot -> bits.set(new SlotRange(slot, slot).first()));
         return new SlotSet(bits);
     }
@@ -118,9 +118,12 @@ public final class SlotSet {
         return new SlotSet(difference);
     }
 
-    /** The slots in both sets. */
+    /** The slots in both sets. Equal and disjoint sets are not copied: the ledger meets the slots of each shard once for each node that reports them. */
     public SlotSet and(SlotSet other) {
-        if (other.isEmpty() || isEmpty()) {
+        if (equals(other)) {
+            return this;
+        }
+        if (!bits.intersects(other.bits)) {
             return EMPTY;
         }
         BitSet intersection = toBits();
