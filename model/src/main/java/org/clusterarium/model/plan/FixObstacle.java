@@ -17,7 +17,9 @@ public enum FixObstacle implements ReasonCode {
     MEMBER_SILENT("{0}: some nodes reach it, but it does not answer here"),
     EMPTY_AND_ALONE("{0}: it does not belong to a cluster yet. Create a cluster with it, or add it to one"),
     MEMBER_FAILED(
-            "{0}: it has failed and owns no slots. On Valkey, first delete each [slot-<-id] from its nodes.conf. Start it again. If it is gone for good, remove it from the cluster"),
+            "{0}: it has failed and owns no slots. If slots were moving to it, first delete each [slot-<-id] from its nodes.conf. Start it again. If it is gone for good, remove it from the cluster"),
+    MEMBER_DOWN(
+            "{0}: it has failed and owns no slots. Start it again. If it is gone for good, remove it from the cluster"),
     BUS_PORT_CLOSED(
             "{0}: other nodes cannot connect to its bus port {1}. Check its port, its cluster-announce-bus-port and the firewall"),
     IN_ANOTHER_CLUSTER(

@@ -10,6 +10,8 @@ import java.util.TreeSet;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MembershipCheck;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.parse.KnownDefect;
+import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.topology.ClusterNode;
@@ -175,8 +177,17 @@ final class MemberRepair {
         if (request.permits(FixOption.FORGET_FAILED)) {
             forget(node, knowledge.listedBy());
         } else {
-            left.add(Reason.of(FixObstacle.MEMBER_FAILED, node.id()));
+            left.add(Reason.of(mayRetakeSlots() ? FixObstacle.MEMBER_FAILED : FixObstacle.MEMBER_DOWN, node.id()));
         }
+    }
+
+    /** A failed node cannot tell its version, so it is taken to run what the others run. An unknown version may have the defect. */
+    private boolean mayRetakeSlots() {
+        return views.keySet().stream()
+                .map(node -> ReportedVersion.named(
+                        request.observation().factsOf(node).version()))
+                .anyMatch(version ->
+                        version.map(KnownDefect.SLOTS_RETAKEN::affects).orElse(true));
     }
 
     private boolean isConsideredDead(NodeId node, List<NodeId> knowing) {

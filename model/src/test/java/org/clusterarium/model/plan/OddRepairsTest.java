@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ClusterSettings;
@@ -133,6 +134,21 @@ class OddRepairsTest {
                 .containsExactly(
                         new PlanStep.Forget(id(5), List.of(id(0), id(1), id(2), id(3), id(4))),
                         new PlanStep.AwaitAgreement(5));
+    }
+
+    @Test
+    void onlyValkeyHasMarksToDeleteBeforeAStart() {
+        assertThat(leftBy("redis_version:8.0.6")).containsExactly(Reason.of(FixObstacle.MEMBER_DOWN, id(5)));
+        assertThat(leftBy("valkey_version:9.1.2")).containsExactly(Reason.of(FixObstacle.MEMBER_FAILED, id(5)));
+    }
+
+    private static List<Reason> leftBy(String version) {
+        List<NodeView> views = views(Clusters.failed(HEALTHY, id(5)), Set.of(id(5)));
+        ServerState state = ServerState.of(NodeInfo.parse(version + "\r\n"), false);
+        Map<NodeId, ServerState> facts = views.stream().collect(Collectors.toMap(NodeView::observer, _ -> state));
+        ClusterObservation seen = new ClusterObservation(views, Map.of(), facts, Map.of(), Map.of());
+        return FixPlanner.plan(new FixRequest(seen, SlotHoldings.NONE, Set.of()))
+                .left();
     }
 
     /** It is still listed as failed, and the next check says so. */

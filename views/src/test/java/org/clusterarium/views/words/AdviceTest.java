@@ -38,8 +38,9 @@ class AdviceTest {
     @Test
     void onlyValkeyHasMarksToDelete() {
         assertThat(advice(REPLICA, "redis 8.0.6")).doesNotContain("Valkey", "nodes.conf", "AOF", "provider");
-        assertThat(advice(REPLICA, "valkey 9.1.2")).contains("log. Delete each [slot-<-id]", "lost. Then");
-        assertThat(advice(REPLICA, "")).contains("If a failed node without slots runs Valkey");
+        assertThat(advice(REPLICA, "valkey 9.1.2"))
+                .contains("log. If slots were moving to a failed node, delete each [slot-<-id]", "lost. Then");
+        assertThat(advice(REPLICA, "")).contains("a failed node that runs Valkey");
     }
 
     @Test

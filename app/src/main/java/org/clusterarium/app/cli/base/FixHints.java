@@ -89,7 +89,7 @@ public final class FixHints {
             case FixObstacle.OWNER_REPLACEABLE -> Optional.of(TAKE_OVER);
             case FixObstacle.OWNER_SILENT, FixObstacle.TARGET_SILENT -> Optional.of(GIVE_UP);
             case FixObstacle.HEIR_EMPTIED -> Optional.of(EMPTY);
-            case FixObstacle.MEMBER_FAILED -> Optional.of(FORGET);
+            case FixObstacle.MEMBER_FAILED, FixObstacle.MEMBER_DOWN -> Optional.of(FORGET);
             default -> Optional.empty();
         };
     }
