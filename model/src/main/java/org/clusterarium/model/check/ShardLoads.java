@@ -19,7 +19,8 @@ public final class ShardLoads {
     /** Smaller differences come from buffers and from single clients, and are not worth a move. */
     private static final long MIN_BYTES = 12 << 20;
 
-    private static final long MIN_COMMANDS_PER_SECOND = 1_000;
+    /** A master with fewer commands is never busy. */
+    public static final long MIN_COMMANDS_PER_SECOND = 1_000;
 
     private ShardLoads() {}
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -15,6 +16,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.inspector.InspectorViewModel.Field;
@@ -30,8 +32,10 @@ final class FieldWriter {
 
     private final Messages messages;
     private final Quantities quantities;
+    private final ToLongFunction<NodeId> memoryLimits;
 
-    FieldWriter(Messages messages) {
+    FieldWriter(Messages messages, ToLongFunction<NodeId> memoryLimits) {
+        this.memoryLimits = memoryLimits;
         this.messages = messages;
         quantities = new Quantities(messages.locale());
     }
@@ -198,7 +202,9 @@ final class FieldWriter {
     }
 
     private void addLoad(List<Field> fields, ClusterNode node, NodeStatus status, DeploymentSnapshot snapshot) {
-        fields.add(field("memory", quantities.bytes(status.usedMemoryBytes())));
+        String used = quantities.bytes(status.usedMemoryBytes());
+        long limit = memoryLimits.applyAsLong(node.id());
+        fields.add(field("memory", limit > 0 ? messages.get("memory.of", used, quantities.bytes(limit)) : used));
         fields.add(field("ops", messages.get("perSecond", quantities.rate(status.opsPerSecond()))));
         fields.add(field(
                 "clients",

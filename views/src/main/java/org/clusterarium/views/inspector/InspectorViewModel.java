@@ -2,11 +2,13 @@ package org.clusterarium.views.inspector;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.inspector.InspectorViewModel.Field;
@@ -50,10 +52,15 @@ public final class InspectorViewModel {
     private final ReadOnlyObjectWrapper<Optional<Section>> slot = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final Subscription updates;
 
-    public InspectorViewModel(MomentViewModel moment, SelectionViewModel selection, Messages messages) {
+    /** @param memoryLimits each node's {@code maxmemory} in bytes; 0 without a known limit */
+    public InspectorViewModel(
+            MomentViewModel moment,
+            SelectionViewModel selection,
+            ToLongFunction<NodeId> memoryLimits,
+            Messages messages) {
         this.moment = moment;
         this.selection = selection;
-        writer = new FieldWriter(messages);
+        writer = new FieldWriter(messages, memoryLimits);
         updates =
                 Changes.follow(this::update, moment.snapshot(), selection.node(), selection.slot(), selection.slots());
     }

@@ -13,13 +13,10 @@ import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.LabelPlacer.Box;
+import org.clusterarium.views.words.NodeNames;
 
 /** Decides which nodes share the box of a host, and in which order. The masters that serve come first, and so stand in the upper row. */
 final class Arrangement {
-    /** Puts redis-9 before redis-10. */
-    static final Comparator<String> BY_NAME =
-            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
-
     private static final double FOOTER = 40;
     private static final double LOW_FOOTER = 29;
     private static final double MIN_HEIGHT_FOR_FULL_FOOTER = 240;
@@ -57,7 +54,7 @@ final class Arrangement {
     List<Columns.Column> hosts() {
         List<HostStatus> hosts = new ArrayList<>(moment.snapshot().hosts());
         if (!moment.isLab()) {
-            hosts.sort(Comparator.comparing(words::hostName, BY_NAME));
+            hosts.sort(Comparator.comparing(words::hostName, NodeNames.BY_NAME));
         }
         Set<NodeId> listed =
                 hosts.stream().flatMap(host -> host.nodes().stream()).collect(Collectors.toSet());

@@ -76,9 +76,9 @@ final class Loads {
         return load.bytes() / (double) Math.max(1, load.limitBytes() > 0 ? load.limitBytes() : maxBytes);
     }
 
-    /** Its commands beside those of the busiest master. */
+    /** Its commands beside those of the busiest master. The scale has a minimum, so that an idle master never looks busy. */
     double commandsShare(Load load) {
-        return known(load.commands()) / Math.max(1, maxCommands);
+        return known(load.commands()) / Math.max(ShardLoads.MIN_COMMANDS_PER_SECOND, maxCommands);
     }
 
     /** The memory limit, if all masters have the same. */

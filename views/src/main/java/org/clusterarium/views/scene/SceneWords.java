@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Face;
@@ -102,16 +101,8 @@ final class SceneWords {
                         : serverNames().of(actor.name()).getLast();
     }
 
-    /** What a host is called in the names of its nodes. */
     String hostName(HostStatus host) {
-        List<String> announced = host.nodes().stream()
-                .flatMap(node -> snapshot.topology().node(node).stream())
-                .map(ClusterNode::hostname)
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .toList();
-        return names.real()
-                .host(announced.size() == 1 ? announced.getFirst() : host.host().name());
+        return names.ofHost(host);
     }
 
     /** The name of a host, and shorter forms by which it still differs from the others. */

@@ -20,6 +20,7 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.views.scene.RowChoice.Order;
 import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.FindingSubjects;
+import org.clusterarium.views.words.NodeNames;
 
 /**
  * The nodes of one row: a shard, the servers of one master of Sentinels, or all Sentinels.
@@ -55,7 +56,7 @@ record ShardRow(Optional<String> name, List<Actor> members) {
                 .thenComparing(actor -> serving.contains(actor.id())
                         && (actor.isDown() || actor.note().ink() == Token.DANGER))
                 .thenComparing(actor -> actor.kind() != Actor.Kind.MASTER || actor.isDown())
-                .thenComparing(Actor::name, Arrangement.BY_NAME);
+                .thenComparing(Actor::name, NodeNames.BY_NAME);
         return byKey.entrySet().stream()
                 .map(row -> new ShardRow(
                         row.getKey() instanceof String name ? Optional.of(name) : Optional.empty(),
@@ -65,14 +66,14 @@ record ShardRow(Optional<String> name, List<Actor> members) {
                         .thenComparing(row -> row.name().isEmpty())
                         .thenComparing(row -> row.name().orElse(""))
                         .thenComparingInt(ShardRow::largestRangeStart)
-                        .thenComparing(row -> row.lead().name(), Arrangement.BY_NAME))
+                        .thenComparing(row -> row.lead().name(), NodeNames.BY_NAME))
                 .toList();
     }
 
     private static Comparator<ShardRow> comparator(Order order, Loads loads) {
         return switch (order) {
             case USUAL -> (_, _) -> 0;
-            case MASTER -> Comparator.comparing(row -> row.lead().name(), Arrangement.BY_NAME);
+            case MASTER -> Comparator.comparing(row -> row.lead().name(), NodeNames.BY_NAME);
             case MEMORY ->
                 Comparator.comparingDouble(row ->
                         -loads.of(row.lead().id()).map(loads::memoryShare).orElse(-1.0));

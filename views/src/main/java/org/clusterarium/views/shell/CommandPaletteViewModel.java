@@ -21,7 +21,7 @@ public final class CommandPaletteViewModel {
     private final StringProperty filter = new SimpleStringProperty("");
     private final ReadOnlyObjectWrapper<List<WindowAction>> matches = new ReadOnlyObjectWrapper<>(List.of());
 
-    /** @param actionForText finds what else the typed text can mean; that is listed after all other actions */
+    /** @param actionForText finds what else the typed text can mean; that is listed after the enabled actions */
     public CommandPaletteViewModel(
             Supplier<List<WindowAction>> source, Function<String, List<WindowAction>> actionForText) {
         this.source = source;
@@ -56,12 +56,13 @@ public final class CommandPaletteViewModel {
                                 .filter(action -> matches(action, words, triesStems))
                                 // lessons come after the actions that they teach
                                 .sorted(Comparator.comparing((WindowAction action) ->
-                                                action.obstacle().isPresent())
-                                        .thenComparing(action -> action.id().startsWith("lesson."))
+                                                action.id().startsWith("lesson."))
                                         .thenComparing(action -> !beginsWords(action, words))),
                         words.isEmpty()
                                 ? Stream.empty()
                                 : actionForText.apply(filter.get().strip()).stream())
+                // Enter runs the first
+                .sorted(Comparator.comparing(action -> action.obstacle().isPresent()))
                 .toList());
     }
 

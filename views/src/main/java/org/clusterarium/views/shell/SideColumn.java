@@ -68,7 +68,7 @@ final class SideColumn extends VBox {
         setMaxWidth(USE_PREF_SIZE);
         pages = new SectionsView(Place.LIVE, context);
         Messages texts = context.texts(InspectorView.class, "Inspector");
-        selected = new InspectorViewModel(window.moment(), window.selection(), texts);
+        selected = new InspectorViewModel(window.moment(), window.selection(), window.health()::maxMemoryBytes, texts);
         inspector = new InspectorView(selected, texts);
         VBox.setVgrow(inspector, Priority.ALWAYS);
         Button back = Parts.button(

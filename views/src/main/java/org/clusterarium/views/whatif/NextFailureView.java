@@ -8,6 +8,7 @@ import javafx.util.Subscription;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.whatif.Outlook.HostChoice;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
 
 /** What would happen if a host failed now: a line for each host, the worst first. */
 public final class NextFailureView extends GridPane {
@@ -17,6 +18,7 @@ public final class NextFailureView extends GridPane {
     private final Messages texts;
     private final Subscription updates;
     private List<HostChoice> shown = List.of();
+    private int shownOthers;
     private OptionalLong shownSeconds = OptionalLong.empty();
 
     /** @param texts of the bundle {@code WhatIf} */
@@ -47,16 +49,20 @@ public final class NextFailureView extends GridPane {
                 .sorted((one, other) -> other.alone().compareTo(one.alone()))
                 .limit(MAX_HOSTS)
                 .toList();
-        if (worst.equals(shown) && shownSeconds.equals(viewModel.pauseSeconds().get())) {
+        int others = choices.size() - worst.size();
+        if (worst.equals(shown)
+                && others == shownOthers
+                && shownSeconds.equals(viewModel.pauseSeconds().get())) {
             return;
         }
         shown = worst;
+        shownOthers = others;
         shownSeconds = viewModel.pauseSeconds().get();
         getChildren().clear();
         Label title = Parts.label(texts.get("next"), "panel-title");
         add(title, 0, 0, 2, 1);
         worst.forEach(host -> {
-            Label name = Parts.value(host.name(), "strong");
+            Label name = Parts.fixedLabel(NodeNames.shorten(host.label()), "strong");
             DamageLabel damage = new DamageLabel(texts);
             damage.show(
                     host.alone(),
@@ -64,5 +70,8 @@ public final class NextFailureView extends GridPane {
                     viewModel.pauseSeconds().get());
             addRow(getRowCount(), name, damage);
         });
+        if (others > 0) {
+            add(Parts.paragraph(texts.get("next.more", others), "muted", "small"), 0, getRowCount(), 2, 1);
+        }
     }
 }

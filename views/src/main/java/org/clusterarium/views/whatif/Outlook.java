@@ -37,10 +37,12 @@ public record Outlook(Damage damage, String headline, List<Line> lines) {
     /**
      * A host that can die.
      *
+     * @param name identifies it
+     * @param label what the window calls it
      * @param alone what its death alone would do
      * @param isChosen whether it dies in the forecast, with all its nodes
      */
-    public record HostChoice(String name, Damage alone, boolean isChosen, List<NodeChoice> nodes) {
+    public record HostChoice(String name, String label, Damage alone, boolean isChosen, List<NodeChoice> nodes) {
         public HostChoice {
             nodes = List.copyOf(nodes);
         }

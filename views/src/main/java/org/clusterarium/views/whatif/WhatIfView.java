@@ -25,6 +25,7 @@ import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.whatif.Outlook.HostChoice;
 import org.clusterarium.views.whatif.Outlook.NodeChoice;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
 
 /** The what-if page: hosts and nodes to choose from, each host with what its death alone would do, and the forecast in words. */
 public final class WhatIfView extends VBox {
@@ -103,8 +104,9 @@ public final class WhatIfView extends VBox {
 
     private void showHosts(List<HostChoice> choices) {
         List<String> wanted = choices.stream()
-                .map(host ->
-                        host.name() + host.nodes().stream().map(NodeChoice::id).toList())
+                .map(host -> host.name()
+                        + host.label()
+                        + host.nodes().stream().map(NodeChoice::id).toList())
                 .toList();
         if (!wanted.equals(builtRows)) {
             builtRows = wanted;
@@ -129,7 +131,7 @@ public final class WhatIfView extends VBox {
         nodeToggles.clear();
         List<Node> rows = new ArrayList<>();
         for (HostChoice host : choices) {
-            ToggleButton toggle = new ToggleButton(host.name());
+            ToggleButton toggle = new ToggleButton(NodeNames.shorten(host.label()));
             toggle.setId("whatif-" + host.name());
             toggle.setMnemonicParsing(false);
             toggle.getStyleClass().add("whatif-host");
@@ -144,7 +146,8 @@ public final class WhatIfView extends VBox {
                             .and(BooleanExpression.booleanExpression(
                                     viewModel.choices().map(WhatIfView::hasNoChosenNode))));
             mark.managedProperty().bind(viewModel.showsHostDamage());
-            FlowPane nodes = new FlowPane();
+            // long names go on below their host
+            FlowPane nodes = new FlowPane(toggle);
             nodes.getStyleClass().add("whatif-nodes");
             for (NodeChoice node : host.nodes()) {
                 ToggleButton chip = chip(node);
@@ -153,9 +156,7 @@ public final class WhatIfView extends VBox {
             }
             hostToggles.put(host.name(), toggle);
             hostMarks.put(host.name(), mark);
-            HBox.setHgrow(nodes, Priority.ALWAYS);
-            VBox row = Parts.column("whatif-row", Parts.row("whatif-head", toggle, nodes), mark);
-            rows.add(row);
+            rows.add(Parts.column("whatif-row", nodes, mark));
         }
         hosts.getChildren().setAll(rows);
     }

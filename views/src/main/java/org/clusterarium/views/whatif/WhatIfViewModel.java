@@ -1,6 +1,7 @@
 package org.clusterarium.views.whatif;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,6 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
-import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.Capability;
@@ -35,6 +35,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.whatif.Outlook.HostChoice;
 import org.clusterarium.views.whatif.Outlook.NodeChoice;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
 
 /**
  * Predicts what would happen if the selected hosts or nodes failed at the displayed moment, without touching them. It reads {@code cluster-require-full-coverage}
@@ -96,7 +97,7 @@ public final class WhatIfViewModel {
         compute();
     }
 
-    /** Every host with its nodes, in the order of the snapshot. */
+    /** Every host with its nodes, in order of name. */
     public ReadOnlyObjectProperty<List<HostChoice>> choices() {
         return choices.getReadOnlyProperty();
     }
@@ -290,7 +291,7 @@ public final class WhatIfViewModel {
         dying.addAll(chosenNodes);
         isExternal.set(isManaged || hasSlots.get() && !snapshot.topology().has(Capability.ELECTION));
         OutageForecaster forecaster = forecaster();
-        LabNames labNames = new LabNames(snapshot.hosts());
+        NodeNames names = NodeNames.of(snapshot);
         List<HostChoice> made = new ArrayList<>();
         for (HostStatus host : snapshot.hosts()) {
             String name = host.host().name();
@@ -301,10 +302,12 @@ public final class WhatIfViewModel {
             alone.addAll(host.nodes());
             List<NodeChoice> on = host.nodes().stream()
                     .filter(members::containsKey)
-                    .map(id -> choice(id, members, dead, labNames))
+                    .map(id -> choice(id, members, dead, names))
                     .toList();
-            made.add(new HostChoice(name, forecaster.damage(alone, Set.of(name)), chosenHosts.contains(name), on));
+            made.add(new HostChoice(
+                    name, names.ofHost(host), forecaster.damage(alone, Set.of(name)), chosenHosts.contains(name), on));
         }
+        made.sort(Comparator.comparing(HostChoice::label, NodeNames.BY_NAME));
         zones.set(ZoneChoice.of(snapshot, dead, forecaster));
         choices.set(made);
         boolean isAnyChosen = !chosenHosts.isEmpty() || !chosenNodes.isEmpty();
@@ -323,14 +326,9 @@ public final class WhatIfViewModel {
                 : new ReplicationOutlook(snapshot, texts);
     }
 
-    private NodeChoice choice(NodeId id, Map<NodeId, ClusterNode> members, Set<NodeId> dead, LabNames labNames) {
+    private NodeChoice choice(NodeId id, Map<NodeId, ClusterNode> members, Set<NodeId> dead, NodeNames names) {
         ClusterNode node = java.util.Objects.requireNonNull(members.get(id));
-        return new NodeChoice(
-                id,
-                labNames.of(id).orElse(Integer.toString(node.address().port())),
-                node.isMaster(),
-                chosenNodes.contains(id),
-                dead.contains(id));
+        return new NodeChoice(id, names.of(id), node.isMaster(), chosenNodes.contains(id), dead.contains(id));
     }
 
     /** The nodes that are already dead, including killed processes that the other nodes have not noticed yet. */

@@ -1,5 +1,6 @@
 package org.clusterarium.views.words;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -27,6 +29,10 @@ import org.clusterarium.model.topology.ShortNames;
  * Nodes that a snapshot does not know are named by the start of their id.
  */
 public final class NodeNames implements NodeNaming {
+    /** Puts redis-9 before redis-10. */
+    public static final Comparator<String> BY_NAME =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
     /** The maximum length of a host name, in characters. */
     private static final int MAX_HOST_NAME_LENGTH = 24;
 
@@ -184,6 +190,18 @@ public final class NodeNames implements NodeNaming {
     @Override
     public Optional<NodeAddress> addressOf(NodeId node) {
         return real.addressOf(node);
+    }
+
+    /** What a host is called in the names of its nodes. */
+    public String ofHost(HostStatus host) {
+        List<String> announced = host.nodes().stream()
+                .flatMap(node -> snapshot.topology().node(node).stream())
+                .map(ClusterNode::hostname)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+        return real.host(
+                announced.size() == 1 ? announced.getFirst() : host.host().name());
     }
 
     /** The names of hosts, and what the names of real servers leave out. */

@@ -25,7 +25,10 @@ class InspectorViewModelTest {
     private final MomentViewModel moment = new MomentViewModel();
     private final SelectionViewModel selection = new SelectionViewModel();
     private final InspectorViewModel inspector = new InspectorViewModel(
-            moment, selection, Messages.of(InspectorViewModel.class, "Inspector", Locale.ENGLISH));
+            moment,
+            selection,
+            node -> node.equals(SampleDeployment.HOST01_6381) ? 100 << 20 : 0,
+            Messages.of(InspectorViewModel.class, "Inspector", Locale.ENGLISH));
 
     private String value(String label) {
         return inspector.node().get().orElseThrow().fields().stream()
@@ -33,6 +36,16 @@ class InspectorViewModelTest {
                 .findFirst()
                 .orElseThrow()
                 .value();
+    }
+
+    @Test
+    void memoryIsShownWithItsLimit() {
+        moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.START)));
+
+        selection.node().set(Optional.of(SampleDeployment.HOST01_6381));
+        assertThat(value("Memory")).containsPattern(" of 100.0.MiB$");
+        selection.node().set(Optional.of(SampleDeployment.HOST01_6382));
+        assertThat(value("Memory")).doesNotContain(" of ");
     }
 
     @Test

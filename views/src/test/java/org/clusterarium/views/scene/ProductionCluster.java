@@ -28,8 +28,8 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.LastingFaults;
 
 /** Clusters with one port on many hosts, named as production names them. The first nodes are the masters. */
-final class ProductionCluster {
-    enum Naming {
+public final class ProductionCluster {
+    public enum Naming {
         HOSTS,
         LONG_HOSTS,
         PODS,
@@ -40,7 +40,7 @@ final class ProductionCluster {
     private ProductionCluster() {}
 
     /** The second master is far larger than the others, the last one far busier, and each node is down with the probability {@code down}. */
-    static Moment of(int count, int masters, Naming naming, int zones, double down, Random random) {
+    public static Moment of(int count, int masters, Naming naming, int zones, double down, Random random) {
         List<ClusterNode> nodes = new ArrayList<>();
         List<HostStatus> hosts = new ArrayList<>();
         Map<NodeId, NodeStatus> statuses = new LinkedHashMap<>();

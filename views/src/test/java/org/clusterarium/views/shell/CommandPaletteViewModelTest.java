@@ -58,6 +58,13 @@ class CommandPaletteViewModelTest {
     }
 
     @Test
+    void whatTheTextNamesComesBeforeAnImpossibleAction() {
+        palette.filter().set("forward");
+
+        assertThat(palette.matches().get()).extracting(WindowAction::id).containsExactly("key", "forward");
+    }
+
+    @Test
     void anImpossibleActionDoesNotRun() {
         assertThat(actions.getFirst().runIfPossible()).isFalse();
         assertThat(actions.getLast().runIfPossible()).isTrue();

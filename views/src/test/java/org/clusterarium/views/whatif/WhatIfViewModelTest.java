@@ -61,6 +61,16 @@ class WhatIfViewModelTest {
     }
 
     @Test
+    void nodesAndHostsHaveTheNamesOfThePicture() {
+        watch();
+
+        assertThat(whatIf.choices().get()).extracting(HostChoice::label).containsExactly("host01", "host02", "host03");
+        assertThat(whatIf.choices().get().getFirst().nodes())
+                .extracting(Outlook.NodeChoice::name)
+                .containsExactly("host01:6381", "host01:6382");
+    }
+
+    @Test
     void aClassMayGuessBeforeTheAnswerIsShown() {
         watch();
         assertThat(whatIf.showsHostDamage().get())

@@ -60,6 +60,16 @@ public final class ConnectForm {
 
     ConnectForm(Messages texts) {
         this.texts = texts;
+        seeds.subscribe(this::followScheme);
+    }
+
+    /** Ticks TLS as soon as a URI asks for it, so that its fields can be filled before the first attempt. */
+    private void followScheme(String typed) {
+        try {
+            tls.set(tls.get() || SeedText.parse(typed).encrypted());
+        } catch (IllegalArgumentException unfinished) {
+            // the user is still typing; settings() reports what stays wrong
+        }
     }
 
     void fill(ConnectionSettings settings) {

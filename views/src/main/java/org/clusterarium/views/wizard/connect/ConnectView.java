@@ -235,6 +235,8 @@ public final class ConnectView extends StackPane {
     /** Shows a field only while its section is switched on. */
     private void lines(ObservableValue<Boolean> section, String name, StringProperty value) {
         FormArea area = new FormArea();
+        // the hint wraps, but each typed line stays one row
+        area.wrapTextProperty().bind(value.isEmpty());
         area.prefRowCountProperty()
                 .bind(value.map(text -> Math.clamp(text.lines().count(), MIN_MAP_ROWS, MAX_MAP_ROWS)));
         detail(section, form.text(name, area, value));

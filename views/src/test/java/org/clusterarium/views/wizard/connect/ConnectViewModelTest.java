@@ -114,6 +114,17 @@ class ConnectViewModelTest {
     }
 
     @Test
+    void anEncryptedUriTicksTlsWhileItIsTyped() {
+        dialog.openNew();
+        dialog.form().seeds().set("redis://localhost");
+        dialog.form().seeds().set("redis://localhost:");
+        assertThat(dialog.form().tls().get()).isFalse();
+
+        dialog.form().seeds().set("rediss://localhost");
+        assertThat(dialog.form().tls().get()).isTrue();
+    }
+
+    @Test
     void aConnectionIsRenamedButNeverOverAnother() {
         desk.opened.addAll(
                 List.of(ConnectionSettings.to("shop", List.of(SEED)), ConnectionSettings.to("bank", List.of(SEED))));
