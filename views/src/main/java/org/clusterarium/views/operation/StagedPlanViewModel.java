@@ -204,9 +204,9 @@ public final class StagedPlanViewModel {
     }
 
     /**
-     * Replaces the staged plan with the rollback of an ended or stopped operation. It is based on the cluster's actual state, not on the operation's plan.
+     * Stages the rollback of an ended or stopped operation, or offers it as the {@link #replacement()}. It is based on the cluster's actual state.
      *
-     * @param onPlanned does not run if the survey fails or the rollback is refused
+     * @param onPlanned does not run if the survey fails, the rollback is refused, or the user keeps the staged plan
      */
     void stageRollback(OperationState operation, Runnable onPlanned) {
         isSurveyOutdated = true;
@@ -214,8 +214,11 @@ public final class StagedPlanViewModel {
             boolean isLab = moment.deployment().get().flatMap(Deployment::lab).isPresent();
             Plan back =
                     Rollbacks.plan(operation, seen.picture(), seen.observation().views(), isLab);
-            onPlanned.run();
-            return Optional.of(back);
+            replacement.set(now.filter(old -> !old.equals(back)).map(old -> new Replacement(old, back, onPlanned)));
+            if (replacement.get().isEmpty()) {
+                onPlanned.run();
+            }
+            return now.or(() -> Optional.of(back));
         });
     }
 

@@ -145,6 +145,27 @@ class RunningOperationViewModelTest {
     }
 
     @Test
+    void anUndoReplacesAStagedPlanOnlyOnRequest() {
+        port.finishSteps(4);
+        running.pulse(0);
+        moved(SLOTS);
+        StagedPlanViewModel staged = operations.staged();
+        staged.stageSlots(SlotSet.of(new SlotRange(300, 309)), HOST02_6381);
+        Plan next = staged.staged().get().orElseThrow().plan();
+
+        running.stageUndo();
+        staged.answerReplacement(false);
+        assertThat(staged.staged().get().orElseThrow().plan()).isEqualTo(next);
+        assertThat(shown().canBeUndone()).isTrue();
+
+        running.stageUndo();
+        staged.answerReplacement(true);
+        assertThat(staged.staged().get().orElseThrow().plan().moves())
+                .containsExactly(new SlotMove(HOST02_6381, HOST01_6381, SLOTS));
+        assertThat(running.shown().get()).isEmpty();
+    }
+
+    @Test
     void anOperationThatEndedCanBeUndoneAndDismissed() {
         port.finishSteps(4);
         running.pulse(0);
