@@ -3,16 +3,26 @@ package org.clusterarium.test.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.session.ConnectionRequest;
+import org.clusterarium.app.engine.session.Environment;
+import org.clusterarium.app.engine.session.Session;
+import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.model.check.PlacementCheck;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -31,7 +41,9 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** How long the planner takes: a fourth master beside three, and three hundred masters with their slots scattered. */
 class PlanBenchmark {
@@ -54,9 +66,9 @@ class PlanBenchmark {
         report.write();
     }
 
-    /** A hundred shards on twenty hosts, each with its replica beside its master. */
+    /** A hundred shards on twenty hosts, each with its replica beside its master; beside the reading of as many real servers. */
     @Test
-    void layout() throws IOException {
+    void layout(@TempDir Path folder) throws IOException {
         List<ClusterNode> nodes = new ArrayList<>();
         for (ClusterNode master :
                 cluster(100, slot -> slot * 100 / HashSlot.COUNT).nodes()) {
@@ -81,8 +93,40 @@ class PlanBenchmark {
                 "200 nodes, remove a shard, ms",
                 millis(() -> LayoutPlanner.removeShard(sound, nodes.getFirst().id(), false)));
         report.put("200 nodes, replace a host, ms", millis(() -> LayoutPlanner.replaceHost(sound, host)));
+        report.put("200 nodes, read them, ms", readingMillis(folder));
         report.write();
         assertThat(PlacementCheck.check(sound.topology(), sound.domains())).isEmpty();
+    }
+
+    /** The survey that precedes each plan, over connections that are open already. */
+    private static double readingMillis(Path folder) throws IOException {
+        Tools.need("redis-server");
+        Tools.need("redis-cli");
+        Environment environment = new Environment(
+                new Properties(),
+                Map.of(Environment.CONFIG_VARIABLE, folder.toString(), Environment.STATE_VARIABLE, folder.toString()),
+                InputStream.nullInputStream());
+        try (CrowdCluster crowd = new CrowdCluster(100, folder);
+                Session session = new Sessions(environment, System.out::println, Object::toString)
+                        .open(
+                                requestTo(crowd.server(0).port()),
+                                new Sessions.Options(ConnectionMode.OBSERVE, GatewayLimits.REMOTE, "", true))) {
+            return millis(() -> assertThat(
+                            session.refresh().survey(Set.of()).picture().facts())
+                    .hasSize(crowd.size()));
+        }
+    }
+
+    private static ConnectionRequest requestTo(int port) {
+        List<NodeAddress> seeds = List.of(NodeAddress.of("127.0.0.1", port));
+        return new ConnectionRequest(
+                Optional.empty(),
+                ConnectionSettings.to("crowd", seeds),
+                seeds,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                new ConnectionRequest.SentinelLogin("", Optional.empty()));
     }
 
     private static EmptyNode server(String host, int port) {
