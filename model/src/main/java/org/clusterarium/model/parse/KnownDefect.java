@@ -76,6 +76,11 @@ public enum KnownDefect {
     PENDING_FORGOTTEN_BY_REDIS(Product.REDIS, "8.4"),
     /** In CLUSTER MIGRATESLOTS, each stream forgets pending messages that were trimmed. Source: Valkey #4973. */
     PENDING_FORGOTTEN_BY_VALKEY(Product.VALKEY, "9.0", "9.0.9 9.1.5 9.2.2"),
+    /**
+     * CONFIG REWRITE escapes neither quotation marks nor backslashes, so the server starts with another password, or not at all. Workaround: such a new password
+     * is refused. Source: Valkey #2036, and findings/config-rewrite-changes-a-password-with-a-backslash.sh.
+     */
+    QUOTES_UNESCAPED(Product.VALKEY, "8.1.0", "8.1.2"),
     /** A target of CLUSTER MIGRATION that refuses writes takes the slot anyway, and the keys are gone. Source: Redis #16176; seen on Redis 8.8.0. */
     REFUSED_KEYS_LOST(Product.REDIS, "8.4", "8.12.0"),
     /**

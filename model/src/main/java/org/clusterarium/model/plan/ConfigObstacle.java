@@ -25,6 +25,8 @@ public enum ConfigObstacle implements ReasonCode {
     OTHER_NEW_PASSWORD("no server accepts this new password. Give the one with which the change began"),
     OLD_PASSWORD_MISSING("the way back needs the old password of {0}. Give it to cluster resume with --old-pass-file"),
     ONLY_PASSWORD("the new password is the only one at {0}, so it stays"),
+    PASSWORD_MISQUOTED(
+            "{0} runs {1}, which saves a quotation mark or a backslash wrongly. Choose a password without them"),
     PASSWORD_NOT_TAKEN("{0} does not show the changed password"),
     PASSWORD_UNSAVED("{0} could not save the change of the password. Write it into its files before it restarts"),
     SENTINEL_LOGINS_UNCLEAR("the servers do not show that all their Sentinels are known and log in as the same user"),

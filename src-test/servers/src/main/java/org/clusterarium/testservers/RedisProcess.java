@@ -248,6 +248,12 @@ public final class RedisProcess implements AutoCloseable {
         startAgainAs(program(), options);
     }
 
+    /** Starts the server again without arguments after its configuration file, which would override what it has saved there. */
+    public void startAgainFromItsFile() {
+        process = spawn(setup.command().subList(0, setup.command().indexOf(program()) + 2), setup.log());
+        awaitConnections();
+    }
+
     private String program() {
         return setup.command().stream()
                 .filter(word -> !word.equals("env") && !word.contains("="))

@@ -13,7 +13,7 @@ import org.clusterarium.app.engine.session.Environment;
 
 /**
  * The program's command line in a process that waits for it: each line of its input is one command, with tabs between the words. What the command
- * prints is followed by a line with {@link #END} and the exit code. An empty line presses Enter for the command that runs.
+ * prints is followed by a line with {@link #END} and the exit code. An empty line or "yes" is typed for the command that runs.
  * Runs are quick so, and each can be killed at any moment.
  */
 public final class WaitingMain {
@@ -26,8 +26,8 @@ public final class WaitingMain {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         Pipe keyboard = Pipe.open();
         for (String line = in.readLine(); line != null; line = in.readLine()) {
-            if (line.isEmpty()) {
-                keyboard.sink().write(StandardCharsets.UTF_8.encode("\n"));
+            if (line.isEmpty() || line.equals("yes")) {
+                keyboard.sink().write(StandardCharsets.UTF_8.encode(line + "\n"));
             } else {
                 keyboard.sink().close();
                 keyboard.source().close();

@@ -29,6 +29,7 @@ final class DisturbedCluster implements AutoCloseable {
 
     private static final int MAX_ROUND_TRIP_MILLIS = 20;
     private static final int ATTEMPTS = 8;
+    private static final int NOT_VERIFIED = 5;
     private static final int TIMEOUT_SECONDS = 40;
     private static final long SHORTEST_SPAN_NANOS = 20_000_000;
     private static final String DIRECTIVES = """
@@ -64,6 +65,19 @@ final class DisturbedCluster implements AutoCloseable {
     private boolean isSpoiled;
     /** The options with which the program reaches its servers in this round. */
     private List<String> way = List.of();
+
+    /** Empty unless these jobs are drawn. */
+    private Optional<CredentialJobs> credentials = Optional.empty();
+
+    /** The exit code with which the operation of this round has reached its own end; 1 if it was turned back or left. */
+    private int lastCode;
+
+    /** What the rounds of a cluster draw. */
+    enum Draws {
+        SINGLE_OPERATIONS,
+        LAYOUT_JOBS,
+        CREDENTIAL_JOBS
+    }
 
     /**
      * Three masters, a replica of each, and a node that is in no cluster.
@@ -104,7 +118,11 @@ final class DisturbedCluster implements AutoCloseable {
     }
 
     /** Starts the client. */
-    void start() throws IOException {
+    void start(Draws draws) throws IOException {
+        if (draws == Draws.CREDENTIAL_JOBS) {
+            credentials = Optional.of(
+                    new CredentialJobs(Membership.of(servers.nodes()).members(), folder.resolve("credentials")));
+        }
         allowWrites(hasBrokenMsetex, false);
         writer.start();
     }
@@ -146,24 +164,39 @@ final class DisturbedCluster implements AutoCloseable {
         return words;
     }
 
-    private String[] onItsWay(List<String> words) {
-        return Stream.concat(words.stream(), way.stream()).toArray(String[]::new);
+    private List<String> draw(CredentialJobs jobs, Random random) throws IOException {
+        List<String> words = jobs.draw(owner(), random);
+        // from afar, the time between two commands is long enough for a server to restart
+        way = !jobs.usesTls() && random.nextBoolean()
+                ? far.options(Duration.ofMillis(1 + random.nextInt(MAX_ROUND_TRIP_MILLIS)))
+                : List.of();
+        return words;
+    }
+
+    private String[] onItsWay(List<String> words) throws IOException {
+        List<String> own = credentials.isPresent() ? credentials.get().withLogin(words) : words;
+        return Stream.concat(own.stream(), way.stream()).toArray(String[]::new);
     }
 
     /** One operation with its disturbance, a way out, and all that must be true afterwards. */
-    void round(int number, boolean isJob) throws IOException {
+    void round(int number, Draws draws) throws IOException {
         Random random = new Random(seed + number * 7_919L);
         Membership now = Membership.of(servers.nodes());
         now.renewSpares();
-        Disturbance disturbance = Disturbance.drawn(random, upgrade.isPresent());
-        List<String> words = draw(disturbance, now, random, isJob);
+        Disturbance drawn = Disturbance.drawn(random, upgrade.isPresent());
+        Disturbance disturbance = credentials.isPresent() && drawn.needsMove() ? Disturbance.SERVER_KILLED : drawn;
+        List<String> words = credentials.isPresent()
+                ? draw(credentials.get(), random)
+                : draw(disturbance, now, random, draws == Draws.LAYOUT_JOBS);
         story.begin(number, onItsWay(words));
         disturbance.prepare(now, words);
+        int metBefore = met;
         WarmProgram.Run run = program.start(disturbance.befallsProgram(), onItsWay(words));
         Outcome outcome = disturbed(new Disturbance.Scene(run, words, now, second, writer), disturbance, random);
         disturbance.cleanUp(now);
         story.add("it ended", outcome);
-        if (disturbance == Disturbance.NONE) {
+        lastCode = outcome.code();
+        if (disturbance == Disturbance.NONE || credentials.isPresent() && met == metBefore) {
             assertThat(outcome.code()).as("nothing disturbed it").isZero();
         }
         isSpoiled = disturbance == Disturbance.MSETEX_BEGINS
@@ -180,6 +213,9 @@ final class DisturbedCluster implements AutoCloseable {
         }
         if (upgrade.isPresent()) {
             finish(upgrade.get(), random);
+        }
+        if (credentials.isPresent()) {
+            finish(credentials.get(), words, isLeft);
         }
         makeWell();
         story.add("it is well");
@@ -225,6 +261,7 @@ final class DisturbedCluster implements AutoCloseable {
     /** By what the program names: resume, roll back or leave, which are killed at times, too. Returns whether it was left as it was. */
     private boolean bringToAnEnd(WarmProgram resuming, Random random) throws IOException {
         boolean isLeft = false;
+        boolean isTurned = false;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             String seedNode = owner();
             Outcome left = resuming.run("cluster", "resume", seedNode, "--dry-run");
@@ -244,7 +281,10 @@ final class DisturbedCluster implements AutoCloseable {
             boolean isHalfForgotten =
                     choice.equals("--roll-back") && left.output().contains("send it CLUSTER RESET");
             isLeft |= choice.equals("--leave") || isHalfForgotten;
-            story.add("resume " + choice, run.end());
+            isTurned |= !choice.equals("--yes");
+            Outcome resumed = run.end();
+            lastCode = isTurned ? 1 : resumed.code();
+            story.add("resume " + choice, resumed);
         }
         throw new AssertionError("no way out of the journal");
     }
@@ -255,6 +295,15 @@ final class DisturbedCluster implements AutoCloseable {
             assertThat(attempt).as("attempts to finish the upgrade").isLessThan(ATTEMPTS);
             story.add("the upgrade again", program.run(rest.words(owner())));
             bringToAnEnd(program, random);
+        }
+    }
+
+    /** A job that was left half done, or could not verify all, is run again. */
+    private void finish(CredentialJobs jobs, List<String> words, boolean isLeft) throws IOException {
+        jobs.requireSound(lastCode == 0 || lastCode == NOT_VERIFIED);
+        if (isLeft || lastCode == NOT_VERIFIED) {
+            story.add("the job again", program.run(onItsWay(words)));
+            jobs.requireSound(true);
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.clusterarium.test.Repository;
+import org.clusterarium.test.operation.DisturbedCluster.Draws;
 import org.clusterarium.test.server.CliNode.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,17 +83,24 @@ class DisturbedOperationsTest {
 
     @Test
     void nothingIsLostHoweverOperationsAreDisturbed() throws Exception {
-        disturbAll(false);
+        disturbAll(Draws.SINGLE_OPERATIONS);
     }
 
     @Test
     @Tag("nightly")
     void nothingIsLostHoweverWholeJobsAreDisturbed() throws Exception {
-        disturbAll(true);
+        disturbAll(Draws.LAYOUT_JOBS);
     }
 
-    private void disturbAll(boolean drawsJobs) throws Exception {
+    @Test
+    @Tag("nightly")
+    void nobodyIsLockedOutHoweverCredentialJobsAreDisturbed() throws Exception {
+        disturbAll(Draws.CREDENTIAL_JOBS);
+    }
+
+    private void disturbAll(Draws draws) throws Exception {
         List<Setting> settings = Stream.of(Setting.values())
+                .filter(setting -> draws != Draws.CREDENTIAL_JOBS || setting.upgrade.isEmpty())
                 .filter(setting -> !isUsual || Setting.DEFAULT.contains(setting))
                 .filter(setting -> List.of(
                                 System.getProperty("disturb.on", setting.name()).split(","))
@@ -102,7 +110,7 @@ class DisturbedOperationsTest {
         List<String> failures = new ArrayList<>();
         try (ExecutorService pool = Executors.newFixedThreadPool(settings.size())) {
             List<Future<List<String>>> all = settings.stream()
-                    .map(setting -> pool.submit(() -> disturb(setting, first + count / settings.size(), drawsJobs)))
+                    .map(setting -> pool.submit(() -> disturb(setting, first + count / settings.size(), draws)))
                     .toList();
             for (Future<List<String>> one : all) {
                 failures.addAll(one.get());
@@ -112,7 +120,7 @@ class DisturbedOperationsTest {
     }
 
     /** Goes on with a new cluster after a failure; returns what failed. */
-    private List<String> disturb(Setting setting, int end, boolean drawsJobs) throws IOException {
+    private List<String> disturb(Setting setting, int end, Draws draws) throws IOException {
         List<String> failures = new ArrayList<>();
         long begin = System.nanoTime();
         long writes = 0;
@@ -124,10 +132,10 @@ class DisturbedOperationsTest {
             try (DisturbedCluster cluster = new DisturbedCluster(
                     setting.kinds, setting.databases, setting.upgrade, place, seed + setting.ordinal(), story)) {
                 try {
-                    cluster.start();
+                    cluster.start(draws);
                     int last = setting.upgrade.isPresent() ? round + 1 : end;
                     while (round < last && !cluster.isSpoiled()) {
-                        cluster.round(round++, drawsJobs);
+                        cluster.round(round++, draws);
                         if (Boolean.getBoolean("disturb.tell")) {
                             System.out.println(story.last());
                         }

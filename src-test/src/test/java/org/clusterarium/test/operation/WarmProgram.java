@@ -134,6 +134,9 @@ final class WarmProgram implements AutoCloseable {
                         operator.accept(line);
                         in.write('\n');
                         in.flush();
+                    } else if (line.contains("Then type yes")) {
+                        in.write("yes\n".getBytes(StandardCharsets.UTF_8));
+                        in.flush();
                     }
                 }
             } catch (IOException killed) {

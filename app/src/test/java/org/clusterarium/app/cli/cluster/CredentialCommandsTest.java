@@ -14,11 +14,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.SecretLabels;
@@ -32,6 +35,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class CredentialCommandsTest {
@@ -227,11 +232,149 @@ class CredentialCommandsTest {
                         && masterauth(node).equals(NEXT));
 
         Files.writeString(folder.resolve("password"), NEXT);
+        awaitHealthy(seed);
+    }
+
+    @Test
+    @Tag("nightly")
+    void aNodeWithAnAclFileRestartsWithTheNewPasswordAndReplicates() throws IOException {
+        List<RedisProcess> nodes = servers.cluster(3, 3);
+        for (RedisProcess node : nodes) {
+            moveUsersToAclFile(node);
+        }
+        awaitHealthy(nodes.getFirst());
+
+        assertThat(run("yes\n", "change-password", nodes.getFirst(), "--new-pass-file", nextFile, "--yes"))
+                .as(commands.said())
+                .isZero();
+
+        // a replica logs in with what it has saved, and a master lets its replica in by what it has saved
+        for (RedisProcess node : List.of(nodes.getLast(), nodes.getFirst())) {
+            restartFromItsFile(node);
+            assertThat(accepts(node, NEXT)).isTrue();
+            assertThat(accepts(node, PASSWORD)).isFalse();
+            assertThat(masterauth(node)).isEqualTo(NEXT);
+        }
+        Files.writeString(folder.resolve("password"), NEXT);
+        awaitHealthy(nodes.getFirst());
+        assertThat(nodes)
+                .filteredOn(node -> node.ask("INFO", "replication").contains("master_link_status:up"))
+                .hasSize(3);
+    }
+
+    @ParameterizedTest
+    @Tag("nightly")
+    @CsvSource({"VALKEY_8, blue\\sky", "VALKEY_8, blue\"sky", "VALKEY_9, blue\"sky\\"})
+    void aPasswordThatNeedsEscapingIsRefusedOrSurvivesARestart(TestServer version, String password) throws IOException {
+        servers.close();
+        servers = new ProductionServers(folder, version);
+        RedisProcess server = servers.server(1);
+        Files.writeString(Path.of(nextFile), password);
+
+        boolean isChanged = run("yes\n", "change-password", server, "--new-pass-file", nextFile, "--yes") == 0;
+
+        assertThat(commands.said()).contains(isChanged ? "[OK]" : "Choose a password without them");
+        assertThat(isChanged || version == TestServer.VALKEY_8).isTrue();
+        assertThat(server.send("CONFIG", "REWRITE").isOk()).isTrue();
+        restartFromItsFile(server);
+        assertThat(masterauth(server)).isEqualTo(isChanged ? password : PASSWORD);
+    }
+
+    @Test
+    @Tag("nightly")
+    void aReplicaThatRestartsWithTheNewPasswordDuringARollbackIsNotLockedOut() throws IOException {
+        RedisProcess master = servers.server(1);
+        RedisProcess replica = servers.replica(2, master);
+        run("", "change-password", master, "--new-pass-file", nextFile, "--yes");
+        Path file = replica.folder().resolve("server.conf");
+        String withNew = Files.readString(file);
+        run("", "resume", master, "--roll-back", "--new-pass-file", nextFile);
+        assertThat(commands.said()).contains("is removed next");
+
+        replica.kill();
+        Files.writeString(file, withNew);
+        replica.startAgainFromItsFile();
+        assertThat(masterauth(replica)).isEqualTo(NEXT);
+        Await.until(
+                "the replica is back", () -> master.ask("INFO", "replication").contains("state=online"));
+
+        assertThat(run("yes\n", "resume", master, "--new-pass-file", nextFile))
+                .as(commands.said())
+                .isZero();
+        assertThat(accepts(master, NEXT)).isFalse();
+        assertThat(masterauth(replica)).isEqualTo(PASSWORD);
+    }
+
+    private static void moveUsersToAclFile(RedisProcess node) throws IOException {
+        assertThat(node.send("CONFIG", "REWRITE").isOk()).isTrue();
+        Path file = node.folder().resolve("server.conf");
+        Map<Boolean, List<String>> isUser =
+                Files.readAllLines(file).stream().collect(Collectors.partitioningBy(line -> line.startsWith("user ")));
+        Path users = Files.write(node.folder().resolve("users.acl"), isUser.get(true));
+        Files.writeString(file, String.join("\n", isUser.get(false)) + "\naclfile " + users + "\n");
+        restartFromItsFile(node);
+    }
+
+    private static void restartFromItsFile(RedisProcess node) {
+        node.stop();
+        node.startAgainFromItsFile();
+    }
+
+    private void awaitHealthy(RedisProcess seed) {
         Await.until(
                 "the cluster is healthy",
                 30,
                 () -> run("", "check", seed, "--accept", "RestartsEmpty") == 0,
                 commands::said);
+    }
+
+    @Test
+    @Tag("nightly")
+    void aReloadOfCertificatesLosesNoWriteAndEndsHealthy() {
+        List<String> hosts =
+                IntStream.rangeClosed(1, 6).mapToObj(TestNames::host).toList();
+        hosts.forEach(host -> servers.certificates().sign(host, 29));
+        List<RedisProcess> nodes = servers.cluster(3, 3);
+        RedisProcess seed = nodes.getFirst();
+        assertThat(run("", "check", seed, "--accept", "RestartsEmpty")).isNotZero();
+        assertThat(commands.said()).contains("TLS certificate of");
+        hosts.forEach(host -> servers.certificates().sign(host, 90));
+
+        // one key for each master
+        List<String> keys = List.of("b", "c", "a");
+        AtomicBoolean isOver = new AtomicBoolean();
+        AtomicLong written = new AtomicLong();
+        CompletableFuture<Void> writer = CompletableFuture.runAsync(
+                () -> {
+                    while (!isOver.get()) {
+                        for (int i = 0; i < keys.size(); i++) {
+                            assertThat(visit(nodes.get(i), PASSWORD, "INCR " + keys.get(i)))
+                                    .isEqualTo(":" + (written.get() + 1));
+                        }
+                        written.incrementAndGet();
+                        LockSupport.parkNanos(10_000_000);
+                    }
+                },
+                Thread::startVirtualThread);
+        try {
+            assertThat(run("", "reload-certificates", seed, "--yes"))
+                    .as(commands.said())
+                    .isZero();
+            // the replicas must get in with the new certificates, too
+            nodes.forEach(node -> node.send("CLIENT", "KILL", "TYPE", "replica"));
+            awaitHealthy(seed);
+        } finally {
+            isOver.set(true);
+        }
+
+        writer.join();
+        assertThat(written).hasPositiveValue();
+        for (int i = 0; i < keys.size(); i++) {
+            assertThat(nodes.get(i).ask("GET", keys.get(i))).isEqualTo(written.toString());
+        }
+        // each server answers OK now, and keeps its certificate
+        run("", "reload-certificates", seed, "--yes");
+        assertThat(commands.said()).contains("presents the same certificate").doesNotContain("[OK]");
     }
 
     @Test

@@ -3,8 +3,10 @@ package org.clusterarium.app.cli.sentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * For each kind of step that changes something, a proxy answers OK and drops the command. The operation must not end with [OK]. Without the proxy, the same operation
@@ -213,6 +216,13 @@ class DroppedStepsTest {
     /** @param line with {0}, {1} … for the addresses */
     private static void assertOkOnlyIfDone(String dropped, String line, List<NodeAddress> servers, Path folder)
             throws Exception {
+        assertOkOnlyIfDone(dropped, line, "", servers, folder);
+    }
+
+    /** @param typed answers the questions of the operation */
+    private static void assertOkOnlyIfDone(
+            String dropped, String line, String typed, List<NodeAddress> servers, Path folder) throws Exception {
+        byte[] input = typed.getBytes(StandardCharsets.UTF_8);
         String filled = line;
         for (int i = 0; i < servers.size(); i++) {
             filled = filled.replace("{" + i + "}", servers.get(i).hostAndPort());
@@ -220,14 +230,16 @@ class DroppedStepsTest {
         List<String> words = List.of((filled + " --yes").split(" "));
         Commands deceived = new Commands(folder.resolve("deceived"));
         try (LyingProxy proxy = new LyingProxy(dropped)) {
-            deceived.execute(Stream.concat(words.stream(), proxy.before(servers).stream())
-                    .toArray(String[]::new));
+            deceived.execute(
+                    new ByteArrayInputStream(input),
+                    Stream.concat(words.stream(), proxy.before(servers).stream())
+                            .toArray(String[]::new));
 
             assertThat(proxy.dropped()).as(deceived.said()).isPositive();
             assertThat(deceived.said()).doesNotContain("[OK]");
         }
         Commands honest = new Commands(folder.resolve("honest"));
-        honest.execute(words.toArray(String[]::new));
+        honest.execute(new ByteArrayInputStream(input), words.toArray(String[]::new));
         assertThat(honest.said()).contains("[OK]");
     }
 
@@ -315,6 +327,22 @@ class DroppedStepsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ACL SETUSER app #", "CONFIG SET masterauth", "ACL SETUSER app resetpass"})
+    void aChangeOfAPassword(String dropped, @TempDir Path folder) throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("redis.conf"), "user app on >before ~* &* +@all\nmasteruser app\nmasterauth before\n");
+        Path next = Files.writeString(folder.resolve("next"), "afterwards");
+        try (RedisProcess server = alone(() -> RedisProcess.startWithFile(file))) {
+            assertOkOnlyIfDone(
+                    dropped,
+                    "cluster change-password {0} --of app --new-pass-file " + next,
+                    "yes\n",
+                    List.of(server.address()),
+                    folder);
+        }
+    }
+
     @Test
     void anImport(@TempDir Path folder) throws Exception {
         try (TestDeployment cluster = cluster(0);
@@ -349,9 +377,13 @@ class DroppedStepsTest {
     @Test
     void everyKindOfStepIsTriedOrChangesNothing() {
         List<Class<?>> known = new ArrayList<>(WAITING);
-        known.addAll(List.of(PlanStep.Detach.class, PlanStep.ImportKeys.class, PlanStep.RestoreData.class));
-        // they need TLS or users, and read their change back by themselves: see CredentialCommandsTest
-        known.addAll(List.of(PlanStep.ChangePassword.class, PlanStep.ReloadCertificate.class));
+        known.addAll(List.of(
+                PlanStep.Detach.class,
+                PlanStep.ImportKeys.class,
+                PlanStep.RestoreData.class,
+                PlanStep.ChangePassword.class));
+        // the proxy cannot look into TLS. CredentialCommandsTest has servers that answer OK and keep their certificate
+        known.add(PlanStep.ReloadCertificate.class);
         Stream.of(InCluster.values()).forEach(row -> known.add(row.kind));
         Stream.of(WithSentinel.values()).forEach(row -> known.add(row.kind));
 

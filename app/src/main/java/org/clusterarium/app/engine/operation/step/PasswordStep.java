@@ -15,6 +15,9 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.PasswordHolder;
 import org.clusterarium.model.deployment.SecretLabels;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.KnownDefect;
+import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.ConfigObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -75,11 +78,25 @@ record PasswordStep(StepContext context, PlanStep.ChangePassword step) implement
 
     private UserAccounts readFirst(StepIo io) {
         try {
-            next();
-            return UserAccounts.read(io, step);
+            String password = next();
+            UserAccounts accounts = UserAccounts.read(io, step);
+            if (password.contains("\"") || password.contains("\\")) {
+                Stream.concat(accounts.servers().values().stream(), step.sentinels().stream())
+                        .forEach(server -> requireSoundQuoting(io, server));
+            }
+            return accounts;
         } catch (RefusedException refused) {
             throw new RefusedException(ConfigObstacle.PASSWORD_UNCHANGED, refused.reason());
         }
+    }
+
+    private static void requireSoundQuoting(StepIo io, NodeAddress server) {
+        ReportedVersion.of(InfoReply.of(require(io, server, StepIo.INFO)))
+                .filter(KnownDefect.QUOTES_UNESCAPED::affects)
+                .ifPresent(version -> {
+                    throw new RefusedException(
+                            ConfigObstacle.PASSWORD_MISQUOTED, server.hostAndPort(), version.toString());
+                });
     }
 
     private void add(StepIo io, UserAccounts accounts) {
@@ -160,6 +177,8 @@ record PasswordStep(StepContext context, PlanStep.ChangePassword step) implement
             }
         }
         save(io, accounts);
+        // a server that restarted before it had saved has the old password again
+        all.forEach(server -> readBack(io, server, List.of(nextLabel())::equals));
     }
 
     private void removeNew(StepIo io, UserAccounts accounts) {
@@ -169,12 +188,19 @@ record PasswordStep(StepContext context, PlanStep.ChangePassword step) implement
                 throw new RefusedException(ConfigObstacle.ONLY_PASSWORD, server.hostAndPort());
             }
         });
+        // a server that has restarted since the stage before may send the new password again
+        if (accounts.servers().values().stream()
+                .anyMatch(server -> isUser(setting(io, server, "masteruser"))
+                        && setting(io, server, "masterauth").equals(label))) {
+            useOld(io, accounts);
+        }
         for (NodeAddress server : accounts.labels().keySet()) {
             if (accounts.accepts(server, label)) {
                 setUser(io, server, now -> !now.contains(label), "!" + nextHash());
             }
         }
         save(io, accounts);
+        accounts.labels().keySet().forEach(server -> readBack(io, server, now -> !now.contains(label)));
     }
 
     private void setUser(StepIo io, NodeAddress server, Predicate<List<String>> isDone, String... rules) {
@@ -185,6 +211,10 @@ record PasswordStep(StepContext context, PlanStep.ChangePassword step) implement
                         "ACL",
                         Stream.concat(Stream.of("SETUSER", step.user()), Stream.of(rules))
                                 .toArray(String[]::new)));
+        readBack(io, server, isDone);
+    }
+
+    private void readBack(StepIo io, NodeAddress server, Predicate<List<String>> isDone) {
         if (!isDone.test(UserAccounts.labelsAt(io, server, step.user()))) {
             throw new RefusedException(ConfigObstacle.PASSWORD_NOT_TAKEN, server.hostAndPort());
         }
