@@ -14,6 +14,7 @@ module org.clusterarium.model {
     exports org.clusterarium.model.investigate;
     exports org.clusterarium.model.key;
     exports org.clusterarium.model.keyspace;
+    exports org.clusterarium.model.kubernetes;
     exports org.clusterarium.model.lesson;
     exports org.clusterarium.model.loss;
     exports org.clusterarium.model.migration;

@@ -3,14 +3,18 @@ package org.clusterarium.model.deployment;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
+import org.clusterarium.model.kubernetes.KubeTarget;
+import org.clusterarium.model.kubernetes.Workload;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -25,6 +29,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param sentinelUser for Sentinels that have a password of their own; empty for their default user
  * @param login where its passwords come from
  * @param domains the machines and zones that the user has given
+ * @param kubernetes present if the servers are pods; the addresses are then only those of the last time
  */
 public record ConnectionSettings(
         String name,
@@ -39,7 +44,8 @@ public record ConnectionSettings(
         Listing listing,
         String sentinelUser,
         Login login,
-        FailureDomains domains) {
+        FailureDomains domains,
+        Optional<KubeTarget> kubernetes) {
     /** The most addresses that {@link #lastKnown} remembers. */
     public static final int LAST_KNOWN = 64;
 
@@ -71,7 +77,8 @@ public record ConnectionSettings(
                 Listing.DEFAULT,
                 "",
                 Login.NONE,
-                FailureDomains.NONE);
+                FailureDomains.NONE,
+                Optional.empty());
     }
 
     /** A connection to these seeds without password, encryption or tunnel. */
@@ -88,105 +95,27 @@ public record ConnectionSettings(
     }
 
     public ConnectionSettings withUser(String newUser) {
-        return new ConnectionSettings(
-                name,
-                label,
-                seeds,
-                newUser,
-                tls,
-                ssh,
-                addressMap,
-                lastKnown,
-                suppression,
-                listing,
-                sentinelUser,
-                login,
-                domains);
+        return changed(copy -> copy.user = newUser);
     }
 
     public ConnectionSettings withSentinelUser(String newUser) {
-        return new ConnectionSettings(
-                name,
-                label,
-                seeds,
-                user,
-                tls,
-                ssh,
-                addressMap,
-                lastKnown,
-                suppression,
-                listing,
-                newUser,
-                login,
-                domains);
+        return changed(copy -> copy.sentinelUser = newUser);
     }
 
     public ConnectionSettings withLabel(ConnectionLabel newLabel) {
-        return new ConnectionSettings(
-                name,
-                newLabel,
-                seeds,
-                user,
-                tls,
-                ssh,
-                addressMap,
-                lastKnown,
-                suppression,
-                listing,
-                sentinelUser,
-                login,
-                domains);
+        return changed(copy -> copy.label = newLabel);
     }
 
     public ConnectionSettings withTls(TlsSettings newTls) {
-        return new ConnectionSettings(
-                name,
-                label,
-                seeds,
-                user,
-                newTls,
-                ssh,
-                addressMap,
-                lastKnown,
-                suppression,
-                listing,
-                sentinelUser,
-                login,
-                domains);
+        return changed(copy -> copy.tls = newTls);
     }
 
     public ConnectionSettings withSsh(SshSettings newSsh) {
-        return new ConnectionSettings(
-                name,
-                label,
-                seeds,
-                user,
-                tls,
-                newSsh,
-                addressMap,
-                lastKnown,
-                suppression,
-                listing,
-                sentinelUser,
-                login,
-                domains);
+        return changed(copy -> copy.ssh = newSsh);
     }
 
     public ConnectionSettings withAddressMap(AddressMap newMap) {
-        return new ConnectionSettings(
-                name,
-                label,
-                seeds,
-                user,
-                tls,
-                ssh,
-                newMap,
-                lastKnown,
-                suppression,
-                listing,
-                sentinelUser,
-                login,
-                domains);
+        return changed(copy -> copy.addressMap = newMap);
     }
 
     /** Returns a copy without these addresses. If no seed is left, the last known nodes become the seeds; without any, nothing changes. */
@@ -196,122 +125,123 @@ public record ConnectionSettings(
         List<NodeAddress> first = kept.isEmpty() ? others : kept;
         return first.isEmpty()
                 ? this
-                : new ConnectionSettings(
-                        name,
-                        label,
-                        first,
-                        user,
-                        tls,
-                        ssh,
-                        addressMap,
-                        others,
-                        suppression,
-                        listing,
-                        sentinelUser,
-                        login,
-                        domains);
+                : changed(copy -> {
+                    copy.seeds = first;
+                    copy.lastKnown = others;
+                });
     }
 
     public ConnectionSettings withLastKnown(List<NodeAddress> newLastKnown) {
-        return new ConnectionSettings(
-                name,
-                label,
-                seeds,
-                user,
-                tls,
-                ssh,
-                addressMap,
-                newLastKnown,
-                suppression,
-                listing,
-                sentinelUser,
-                login,
-                domains);
+        return changed(copy -> copy.lastKnown = newLastKnown);
     }
 
     public ConnectionSettings withSuppression(AlarmSuppression newSuppression) {
-        return new ConnectionSettings(
-                name,
-                label,
-                seeds,
-                user,
-                tls,
-                ssh,
-                addressMap,
-                lastKnown,
-                newSuppression,
-                listing,
-                sentinelUser,
-                login,
-                domains);
+        return changed(copy -> copy.suppression = newSuppression);
     }
 
     public ConnectionSettings with(Listing newListing) {
-        return new ConnectionSettings(
-                name,
-                label,
-                seeds,
-                user,
-                tls,
-                ssh,
-                addressMap,
-                lastKnown,
-                suppression,
-                newListing,
-                sentinelUser,
-                login,
-                domains);
+        return changed(copy -> copy.listing = newListing);
     }
 
     public ConnectionSettings withName(String newName) {
-        return new ConnectionSettings(
-                newName,
-                label,
-                seeds,
-                user,
-                tls,
-                ssh,
-                addressMap,
-                lastKnown,
-                suppression,
-                listing,
-                sentinelUser,
-                login,
-                domains);
+        return changed(copy -> copy.name = newName);
     }
 
     public ConnectionSettings with(FailureDomains newDomains) {
-        return new ConnectionSettings(
-                name,
-                label,
-                seeds,
-                user,
-                tls,
-                ssh,
-                addressMap,
-                lastKnown,
-                suppression,
-                listing,
-                sentinelUser,
-                login,
-                newDomains);
+        return changed(copy -> copy.domains = newDomains);
     }
 
     public ConnectionSettings with(Login newLogin) {
+        return changed(copy -> copy.login = newLogin);
+    }
+
+    /** Returns a copy that reaches its servers through Kubernetes, or with an empty target no longer does. */
+    public ConnectionSettings through(Optional<KubeTarget> target) {
+        return changed(copy -> copy.kubernetes = target);
+    }
+
+    /**
+     * Returns a copy for a deployment on Kubernetes. TLS is turned on if its pods have a certificate. The names in it are not checked, because they are those of
+     * Services, and Kubernetes vouches for the pod at the end of a forward.
+     *
+     * @param readsSecrets whether the user has agreed that the {@linkplain Workload#secrets Secrets of the workload} are read
+     */
+    public ConnectionSettings through(String context, String namespace, Workload workload, boolean readsSecrets) {
+        TlsSettings own = workload.usesTls()
+                        && tls.verification() == TlsSettings.Verification.FULL
+                        && tls.serverName().isEmpty()
+                ? new TlsSettings(
+                        true, tls.caFile(), tls.certificateFile(), tls.keyFile(), "", TlsSettings.Verification.CHAIN)
+                : tls.enabled(tls.enabled() || workload.usesTls());
+        return changed(copy -> copy.tls = own)
+                .through(Optional.of(new KubeTarget(
+                        context, namespace, workload.name(), readsSecrets ? workload.secrets() : Map.of())))
+                .at(workload);
+    }
+
+    /** Returns a copy with the addresses that these pods have now. Sentinels come first, because they know under which addresses the servers work. */
+    public ConnectionSettings at(Workload workload) {
+        return workload.pods().isEmpty()
+                ? this
+                : changed(copy -> {
+                    copy.seeds = workload.sentinels().isEmpty() ? workload.servers() : workload.sentinels();
+                    copy.lastKnown = workload.servers();
+                });
+    }
+
+    private ConnectionSettings changed(Consumer<Copy> change) {
+        Copy copy = new Copy(this);
+        change.accept(copy);
         return new ConnectionSettings(
-                name,
-                label,
-                seeds,
-                user,
-                tls,
-                ssh,
-                addressMap,
-                lastKnown,
-                suppression,
-                listing,
-                sentinelUser,
-                newLogin,
-                domains);
+                copy.name,
+                copy.label,
+                copy.seeds,
+                copy.user,
+                copy.tls,
+                copy.ssh,
+                copy.addressMap,
+                copy.lastKnown,
+                copy.suppression,
+                copy.listing,
+                copy.sentinelUser,
+                copy.login,
+                copy.domains,
+                copy.kubernetes);
+    }
+
+    /** The components that can be changed. */
+    private static final class Copy {
+        String name;
+        ConnectionLabel label;
+        List<NodeAddress> seeds;
+        String user;
+        TlsSettings tls;
+        SshSettings ssh;
+        AddressMap addressMap;
+        List<NodeAddress> lastKnown;
+        AlarmSuppression suppression;
+        Listing listing;
+        String sentinelUser;
+        Login login;
+        FailureDomains domains;
+        Optional<KubeTarget> kubernetes;
+
+        Copy(ConnectionSettings from) {
+            name = from.name;
+            label = from.label;
+            seeds = from.seeds;
+            user = from.user;
+            tls = from.tls;
+            ssh = from.ssh;
+            addressMap = from.addressMap;
+            lastKnown = from.lastKnown;
+            suppression = from.suppression;
+            listing = from.listing;
+            sentinelUser = from.sentinelUser;
+            login = from.login;
+            domains = from.domains;
+            kubernetes = from.kubernetes;
+        }
     }
 
     /** What a deployment is for. PROD asks for a typed confirmation before anything may be changed. */

@@ -1,13 +1,20 @@
 package org.clusterarium.model.deployment;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
+import org.clusterarium.model.kubernetes.Kubeconfig;
 
 /** Manages the application's saved and open connections. Safe to call from any thread; nothing blocks. */
 public interface Connections {
     /** The saved connections, in the order in which they were saved. */
     List<ConnectionSettings> saved();
+
+    /** Empty if the user has no kubeconfig. Asking loads nothing of the client for Kubernetes. */
+    default Optional<Kubeconfig> kubeconfig() {
+        return Optional.empty();
+    }
 
     /** Whether the system has a keychain; if not, passwords must be typed each time. */
     boolean keepsSecrets();

@@ -2,6 +2,9 @@ package org.clusterarium.model.deployment;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.kubernetes.KubeRight;
+import org.clusterarium.model.kubernetes.Pod;
+import org.clusterarium.model.topology.NodeAddress;
 
 /** The connection to a deployment that this program did not start. Safe to call from any thread; nothing blocks. */
 public interface RemoteConnection {
@@ -15,6 +18,21 @@ public interface RemoteConnection {
         return troubles().stream()
                 .filter(trouble -> trouble.kind().isLoginFailure())
                 .findFirst();
+    }
+
+    /** The pods as Kubernetes has described them last; none for a connection that does not use it. */
+    default List<Pod> pods() {
+        return List.of();
+    }
+
+    /** The pod at an announced or reachable address, or the one that has replaced it. */
+    default Optional<Pod> podAt(NodeAddress address) {
+        return Optional.empty();
+    }
+
+    /** The rights that Kubernetes has denied to this connection. */
+    default List<KubeRight> missingInKubernetes() {
+        return List.of();
     }
 
     /** Whether a migration of this program uses these servers. It can make them read-only at any moment. */

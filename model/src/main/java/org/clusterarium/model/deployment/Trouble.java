@@ -61,6 +61,14 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         SSH_FAILED,
         /** The tunnel works, but the SSH server or SOCKS5 proxy cannot resolve the name of the node, or connect to it. */
         SSH_NO_CONNECTION,
+        /** The kubeconfig is unusable, the API of Kubernetes does not answer, or a forward cannot be opened. That says nothing about the server. */
+        KUBE_FAILED,
+        /** Kubernetes does not accept the login of the context. */
+        KUBE_LOGIN,
+        /** The user lacks a right in Kubernetes, which the detail names. */
+        KUBE_FORBIDDEN,
+        /** Kubernetes answers, and no pod of the deployment has this address. */
+        NO_POD,
         PASSWORD_NEEDED,
         WRONG_PASSWORD,
         /** A password was given, but the server has none. */
@@ -89,6 +97,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
                     || this == NO_ROUTE
                     || this == SSH_FAILED
                     || this == SSH_NO_CONNECTION
+                    || this == NO_POD
                     || this == NOT_CONFIRMED
                     || this == NOT_A_MEMBER
                     || this == SERVER_CHANGED;
@@ -104,7 +113,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
             return switch (this) {
                 case TLS_UNTRUSTED, TLS_WRONG_NAME, TLS_EXPIRED, TLS_CLIENT_CERTIFICATE, TLS_FILE -> true;
                 case SSH_HOST_UNKNOWN, SSH_HOST_CHANGED, SSH_HOST_REVOKED, SSH_KEY_FILE, SSH_LOGIN, SSH_FAILED -> true;
-                case PASSWORD_COMMAND -> true;
+                case KUBE_FAILED, KUBE_LOGIN, KUBE_FORBIDDEN, PASSWORD_COMMAND -> true;
                 default -> isLoginFailure();
             };
         }

@@ -67,7 +67,8 @@ public record ConnectionRequest(
                         settings.ssh(),
                         settings.addressMap(),
                         settings.lastKnown())
-                .with(settings.domains());
+                .with(settings.domains())
+                .through(settings.kubernetes());
         return new ConnectionRequest(saved, changed, seeds, file, asks, other, sentinels);
     }
 

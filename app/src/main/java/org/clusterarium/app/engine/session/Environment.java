@@ -94,7 +94,8 @@ public record Environment(
                 saved.listing(),
                 saved.sentinelUser(),
                 login(saved, given),
-                given.domains().over(saved.domains()));
+                given.domains().over(saved.domains()),
+                saved.kubernetes());
     }
 
     /** What was saved about the password holds only for the saved user. */

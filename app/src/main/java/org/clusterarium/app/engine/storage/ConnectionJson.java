@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
@@ -24,6 +25,8 @@ import org.clusterarium.model.deployment.HistorySource;
 import org.clusterarium.model.deployment.Login;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedText;
+import org.clusterarium.model.kubernetes.KubeTarget;
+import org.clusterarium.model.kubernetes.SecretKey;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import tools.jackson.databind.JsonNode;
@@ -50,6 +53,7 @@ record ConnectionJson(
         Tls tls,
         Ssh ssh,
         @JsonInclude(NON_EMPTY) String socks5,
+        @JsonInclude(NON_EMPTY) Optional<Kubernetes> kubernetes,
         List<Route> addressMap,
         @JsonInclude(NON_EMPTY) Map<String, String> machines,
         @JsonInclude(NON_EMPTY) Map<String, String> zones,
@@ -72,6 +76,11 @@ record ConnectionJson(
 
     record Ssh(String host, int port, String user, String key, String knownHosts) {}
 
+    /** Has the seeds of its connection. Earlier releases then leave it alone, instead of sending a password to the addresses of pods in the user's own network. */
+    record Kubernetes(String context, String namespace, String name, List<NodeAddress> seeds, List<Agreed> secrets) {}
+
+    record Agreed(String use, String secret, String key) {}
+
     record Route(NodeAddress announced, NodeAddress reachable, Optional<NodeId> node) {}
 
     static ConnectionJson of(ConnectionSettings saved) {
@@ -84,7 +93,7 @@ record ConnectionJson(
                 saved.sentinelUser(),
                 saved.login().passwords().stream().sorted().toList(),
                 saved.login().command(),
-                saved.seeds(),
+                saved.kubernetes().isEmpty() ? saved.seeds() : List.of(),
                 new Tls(
                         tls.enabled(),
                         tls.caFile(),
@@ -94,6 +103,18 @@ record ConnectionJson(
                         tls.verification()),
                 new Ssh(ssh.host(), ssh.port(), ssh.user(), ssh.keyFile(), ssh.knownHostsFile()),
                 saved.ssh().isProxy() ? saved.ssh().server() : "",
+                saved.kubernetes()
+                        .map(target -> new Kubernetes(
+                                target.context(),
+                                target.namespace(),
+                                target.name(),
+                                saved.seeds(),
+                                target.secrets().entrySet().stream()
+                                        .map(one -> new Agreed(
+                                                one.getKey().name(),
+                                                one.getValue().secret(),
+                                                one.getValue().key()))
+                                        .toList())),
                 saved.addressMap().entries().stream()
                         .map(one -> new Route(one.announced(), one.reachable(), one.node()))
                         .toList(),
@@ -111,7 +132,7 @@ record ConnectionJson(
         List<ConnectionSettings> connections = new ArrayList<>();
         for (JsonNode one : json) {
             String name = one.path("name").asString("");
-            List<NodeAddress> seeds = addresses(one.path("seeds"));
+            List<NodeAddress> seeds = seeds(one);
             boolean known = connections.stream().anyMatch(other -> other.name().equals(name));
             if (isUsable(one) && !known && connections.size() < MAX_CONNECTIONS) {
                 connections.add(new ConnectionSettings(
@@ -130,7 +151,8 @@ record ConnectionJson(
                                 new HistorySource(one.path("history").asString(""))),
                         one.path("sentinelUser").asString(""),
                         login(one),
-                        new FailureDomains(names(one.path("machines")), names(one.path("zones")))));
+                        new FailureDomains(names(one.path("machines")), names(one.path("zones"))),
+                        kubernetes(one.path("kubernetes"))));
             }
         }
         return connections;
@@ -143,8 +165,32 @@ record ConnectionJson(
 
     private static boolean isUsable(JsonNode one) {
         return !one.path("name").asString("").isBlank()
-                && !addresses(one.path("seeds")).isEmpty()
+                && !seeds(one).isEmpty()
+                && (!one.has("kubernetes") || kubernetes(one.path("kubernetes")).isPresent())
                 && (one.path("socks5").asString("").isEmpty() || proxy(one).isPresent());
+    }
+
+    private static List<NodeAddress> seeds(JsonNode one) {
+        return addresses((one.has("kubernetes") ? one.path("kubernetes") : one).path("seeds"));
+    }
+
+    private static Optional<KubeTarget> kubernetes(JsonNode json) {
+        Map<SecretKey.Use, SecretKey> secrets = new TreeMap<>();
+        for (JsonNode one : json.path("secrets")) {
+            Stream.of(SecretKey.Use.values())
+                    .filter(use -> use.name().equals(one.path("use").asString("")))
+                    .forEach(use -> secrets.put(
+                            use,
+                            new SecretKey(
+                                    one.path("secret").asString(""),
+                                    one.path("key").asString(""))));
+        }
+        List<String> names = Stream.of("context", "namespace", "name")
+                .map(key -> json.path(key).asString(""))
+                .toList();
+        return names.contains("")
+                ? Optional.empty()
+                : Optional.of(new KubeTarget(names.get(0), names.get(1), names.get(2), secrets));
     }
 
     private static Optional<SshSettings> proxy(JsonNode one) {

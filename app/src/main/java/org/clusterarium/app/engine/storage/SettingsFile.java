@@ -26,10 +26,10 @@ public final class SettingsFile {
     private static final String CONNECTIONS = "connections";
     private static final String LAST_DEPLOYMENT = "lastDeployment";
 
-    /** Files without a version are from before connections noted their passwords. {@link ConnectionJson} reads both. */
+    /** Files without a version are from before connections noted their passwords. Version 3 has added Kubernetes. {@link ConnectionJson} reads all. */
     private static final String VERSION = "version";
 
-    private static final int CURRENT_VERSION = 2;
+    private static final int CURRENT_VERSION = 3;
 
     private final Path file;
 
