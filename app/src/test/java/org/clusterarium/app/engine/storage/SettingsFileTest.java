@@ -75,7 +75,7 @@ class SettingsFileTest {
         new SettingsFile(file).save(CHOSEN);
         assertThat(Json.MAPPER.readTree(file.toFile())).isEqualTo(Json.MAPPER.readTree("""
                 {"theme": "light", "language": "zh-CN", "reduceMotion": true, "zoomPercent": 150, "width": 1000.0, "height": 700.0,
-                 "maximized": true, "columnEm": 31.5, "version": 2, "lastDeployment": "lab",
+                 "maximized": true, "columnEm": 31.5, "version": 3, "lastDeployment": "lab",
                  "connections": [{"name": "shop", "label": "PROD", "user": "ann", "sentinelUser": "eve", "passwords": [], "seeds": ["[::1]:7000", "db.example:6379"],
                    "tls": {"enabled": true, "ca": "ca.crt", "certificate": "c.crt", "key": "c.key", "serverName": "db.example", "verification": "CHAIN"},
                    "ssh": {"host": "jump", "port": 2222, "user": "bob", "key": "id", "knownHosts": "known"},
