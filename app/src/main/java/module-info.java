@@ -3,6 +3,7 @@
 module org.clusterarium.app {
     requires static org.jspecify;
     requires info.picocli;
+    requires io.fabric8.kubernetes.client.jdkhttp;
     requires io.netty.buffer;
     requires io.netty.common;
     requires io.netty.handler;
@@ -15,6 +16,8 @@ module org.clusterarium.app {
     requires java.xml;
     requires jdk.httpserver;
     requires jdk.unsupported;
+    requires kubernetes.client.api;
+    requires kubernetes.model.core;
     requires lettuce.core;
     requires msgpack.core;
     requires org.apache.commons.io;
@@ -25,6 +28,10 @@ module org.clusterarium.app {
     requires org.slf4j;
     requires org.xerial.sqlitejdbc;
     requires tools.jackson.databind;
+    // fabric8 is made of automatic modules too
+    requires java.net.http;
+    requires org.snakeyaml.engine;
+    requires tools.jackson.dataformat.yaml;
 
     // the records of a report are copied with invented names
     opens org.clusterarium.app.report to

@@ -22,6 +22,7 @@ import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.SshTunnel;
 import org.clusterarium.app.engine.history.ForeignHistory;
+import org.clusterarium.app.engine.kubernetes.UserKubeconfig;
 import org.clusterarium.app.engine.monitor.fleet.Recorder;
 import org.clusterarium.app.engine.monitor.remote.ConnectionTester;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
@@ -47,6 +48,7 @@ import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.history.History;
+import org.clusterarium.model.kubernetes.Kubeconfig;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.setup.Setup;
 import org.clusterarium.model.watch.Deployment;
@@ -107,6 +109,11 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     }
 
     @Override
+    public Optional<Kubeconfig> kubeconfig() {
+        return Optional.of(access.kubeconfig()).filter(UserKubeconfig::exists).map(Kubeconfig.class::cast);
+    }
+
+    @Override
     public boolean keepsSecrets() {
         return keychain.isDone() && keychain.join().available();
     }
@@ -124,6 +131,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     private Optional<RemoteSession> session(ConnectionSettings settings) {
         return Optional.ofNullable(open.get(settings.name()))
                 .filter(used -> used.settings().ssh().equals(settings.ssh()))
+                .filter(used -> used.settings().kubernetes().equals(settings.kubernetes()))
                 .filter(used -> used.settings().seeds().equals(settings.seeds())
                         || settings.equals(saved.get(settings.name()))
                                 && used.settingsToRemember().known().containsAll(settings.seeds()));
@@ -339,8 +347,8 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         return NodeSecret.ofSentinels(settings, secrets.sentinels());
     }
 
-    private static Tunnel tunnel(ConnectionSettings settings, Secrets secrets) {
-        return SshTunnel.of(settings.ssh(), secrets::ssh);
+    private Tunnel tunnel(ConnectionSettings settings, Secrets secrets) {
+        return access.tunnel(settings, secrets::ssh);
     }
 
     @Override

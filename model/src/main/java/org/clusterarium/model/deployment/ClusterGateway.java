@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -143,6 +144,11 @@ public interface ClusterGateway extends AutoCloseable {
      */
     default Optional<ServerCertificate> certificate(NodeAddress node, boolean isFresh) {
         return Optional.empty();
+    }
+
+    /** Gives the address of this node from now on. It changes if the node is a pod, and comes back with another IP address. Never blocks. */
+    default Supplier<NodeAddress> follow(NodeAddress node) {
+        return () -> node;
     }
 
     /** Empty where servers have no logins, as in a simulation. */

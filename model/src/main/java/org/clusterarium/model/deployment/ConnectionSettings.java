@@ -131,6 +131,10 @@ public record ConnectionSettings(
                 });
     }
 
+    public ConnectionSettings withSeeds(List<NodeAddress> newSeeds) {
+        return changed(copy -> copy.seeds = newSeeds);
+    }
+
     public ConnectionSettings withLastKnown(List<NodeAddress> newLastKnown) {
         return changed(copy -> copy.lastKnown = newLastKnown);
     }

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.kubernetes.Pod;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -23,13 +24,48 @@ import org.clusterarium.model.topology.NodeId;
  *
  * @param machines the name of the machine, by key
  * @param zones the name of the zone, by key or by the name of a machine
+ * @param pods the name of the pod, by key
  */
-public record FailureDomains(Map<String, String> machines, Map<String, String> zones) {
+public record FailureDomains(Map<String, String> machines, Map<String, String> zones, Map<String, String> pods) {
     public static final FailureDomains NONE = new FailureDomains(Map.of(), Map.of());
 
     public FailureDomains {
         machines = Collections.unmodifiableMap(new TreeMap<>(machines));
         zones = Collections.unmodifiableMap(new TreeMap<>(zones));
+        pods = Map.copyOf(pods);
+    }
+
+    /** Knows no pods. */
+    public FailureDomains(Map<String, String> machines, Map<String, String> zones) {
+        this(machines, zones, Map.of());
+    }
+
+    /** Knows the pod of each key. Its machine is its Kubernetes node. */
+    public static FailureDomains ofPods(Map<String, Pod> byKey) {
+        Map<String, String> machines = new TreeMap<>();
+        Map<String, String> zones = new TreeMap<>();
+        Map<String, String> pods = new TreeMap<>();
+        byKey.forEach((key, pod) -> {
+            pods.put(key, pod.name());
+            machines.put(key, pod.node().name());
+            if (!pod.node().zone().isEmpty()) {
+                zones.put(pod.node().name(), pod.node().zone());
+            }
+        });
+        machines.values().removeIf(String::isEmpty);
+        return new FailureDomains(machines, zones, pods);
+    }
+
+    /** Gives each server that announces no host name that of its pod. Only for merged topologies: views say what servers announce. */
+    public ClusterTopology named(ClusterTopology servers) {
+        return pods.isEmpty()
+                ? servers
+                : servers.with(servers.nodes().stream()
+                        .map(node -> find(pods, () -> keys(node))
+                                .filter(_ -> node.hostname().isEmpty())
+                                .map(node::named)
+                                .orElse(node))
+                        .toList());
     }
 
     /** Knows the machine of each of these nodes, and no zone. */
@@ -117,7 +153,7 @@ public record FailureDomains(Map<String, String> machines, Map<String, String> z
         Map<String, String> allZones = new TreeMap<>(weaker.zones);
         allMachines.putAll(machines);
         allZones.putAll(zones);
-        return new FailureDomains(allMachines, allZones);
+        return new FailureDomains(allMachines, allZones, pods.isEmpty() ? weaker.pods : pods);
     }
 
     /**

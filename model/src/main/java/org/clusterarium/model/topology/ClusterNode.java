@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * One node as one view of the cluster describes it: a line of CLUSTER NODES.
  *
- * @param hostname announced host name, empty if none
+ * @param hostname announced host name, or in a merged topology the name of its pod; empty if none
  * @param masterId id of the master for a replica
  * @param pingSentMillis Unix time of the pending ping, 0 if none is pending
  * @param pongReceivedMillis Unix time of the last pong, 0 if never
@@ -84,6 +84,22 @@ public record ClusterNode(
     /** Returns a copy at another address. */
     public ClusterNode at(NodeAddress other) {
         return copy(other, flags, masterId, slots, openSlots);
+    }
+
+    /** Returns a copy with another host name. */
+    public ClusterNode named(String other) {
+        return new ClusterNode(
+                id,
+                address,
+                other,
+                flags,
+                masterId,
+                pingSentMillis,
+                pongReceivedMillis,
+                configEpoch,
+                linkConnected,
+                slots,
+                openSlots);
     }
 
     /** Returns a copy with other flags. */

@@ -46,7 +46,7 @@ public final class ShortNames implements NodeNaming {
                 ? ports.iterator().next()
                 : 0;
         others.forEach((id, address) -> {
-            located.putIfAbsent(id, byHostName.apply(address));
+            located.putIfAbsent(id, besideServer(servers, address).orElseGet(() -> byHostName.apply(address)));
             addresses.putIfAbsent(id, address);
         });
         nameHosts(located.values().stream().map(NodeAddress::host).collect(Collectors.toSet()));
@@ -91,6 +91,16 @@ public final class ShortNames implements NodeNaming {
                                         SlotSet.EMPTY))
                                 .toList()),
                 kept);
+    }
+
+    /** A Sentinel in the pod of a server has the name of that pod. */
+    private static Optional<NodeAddress> besideServer(ClusterTopology servers, NodeAddress other) {
+        return servers.nodes().stream()
+                .filter(node -> !servers.has(Capability.BUS)
+                        && !node.hostname().isEmpty()
+                        && node.address().host().equals(other.host()))
+                .findFirst()
+                .map(node -> new NodeAddress(node.hostname(), other.port(), 0));
     }
 
     private String name(NodeAddress address, int sharedPort) {

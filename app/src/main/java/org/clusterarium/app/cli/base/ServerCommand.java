@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.operation.preflight.DamagedClusterException;
 import org.clusterarium.app.engine.session.ConnectionRequest;
@@ -29,6 +30,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.TroubleWords;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -164,6 +166,9 @@ public abstract class ServerCommand extends BaseCommand {
     @Option(names = "--connection", paramLabel = "NAME", description = "Use a connection that was saved in the window.")
     private @Nullable String saved;
 
+    @Mixin
+    private final KubeOptions kube = new KubeOptions();
+
     private final List<Session> open = new ArrayList<>();
 
     /** Connects read-only to one deployment. */
@@ -225,13 +230,13 @@ public abstract class ServerCommand extends BaseCommand {
     /** Whether the option is a connection option declared in this class. */
     public static boolean isConnectionOption(OptionSpec option) {
         return option.userObject() instanceof Field field
-                && field.getDeclaringClass() == ServerCommand.class
+                && (field.getDeclaringClass() == ServerCommand.class || field.getDeclaringClass() == KubeOptions.class)
                 && !option.usageHelp();
     }
 
     /** Returns the connection request, or empty if the user named neither a node nor a saved connection. */
     protected final Optional<ConnectionRequest> requestIfNamed(List<String> texts) {
-        return texts.isEmpty() && !isServerNamed() ? Optional.empty() : Optional.of(request(texts));
+        return texts.isEmpty() && !isServerNamed() && !kube.areGiven() ? Optional.empty() : Optional.of(request(texts));
     }
 
     /**
@@ -241,7 +246,10 @@ public abstract class ServerCommand extends BaseCommand {
      * @throws ParameterException if no node is named, or one cannot be read
      */
     protected final ConnectionRequest request(List<String> texts) {
-        return checked(() -> parse(texts));
+        if (kube.readsSecrets() && !kube.areGiven()) {
+            throw usageError("--read-secrets needs --context or --namespace.");
+        }
+        return checked(() -> kube.areGiven() ? onKubernetes(texts) : parse(texts));
     }
 
     /** Returns the request for a saved connection, with the password options of this command. */
@@ -254,6 +262,35 @@ public abstract class ServerCommand extends BaseCommand {
             throw usageError("Use only one of --pass-command, --pass-file and --askpass.");
         }
         return passwordCommand;
+    }
+
+    private ConnectionRequest onKubernetes(List<String> texts) {
+        if (saved != null || !ssh.isEmpty() || !proxy.isEmpty()) {
+            throw usageError("--context and --namespace cannot be used with --connection, --ssh or --socks5.");
+        }
+        Map<Boolean, List<String>> isName = texts.stream()
+                .distinct()
+                .collect(Collectors.partitioningBy(text -> !SeedText.hasColon(text) && !text.contains("@")));
+        List<String> names = isName.getOrDefault(true, List.of());
+        if (names.size() > 1) {
+            throw usageError("Surplus argument: '" + names.getLast() + "'. This command takes one deployment.");
+        }
+        ConnectionRequest given = parse(isName.getOrDefault(false, List.of()));
+        boolean hasPassword = ask
+                || passwordFile.isPresent()
+                || !passwordCommand.isEmpty()
+                || environment.secrets().servers().isPresent();
+        return given.with(kube.locate(given.settings(), names.stream().findFirst(), hasPassword, environment));
+    }
+
+    /** Whether the options name a context or a namespace of Kubernetes. */
+    protected final boolean isOnKubernetes() {
+        return kube.areGiven();
+    }
+
+    /** Whether a word names the servers: it is an address, or a deployment on Kubernetes. */
+    protected final boolean namesServers(String word) {
+        return SeedText.hasColon(word) || kube.isDeployment(word, environment);
     }
 
     private ConnectionRequest parse(List<String> texts) {
@@ -275,11 +312,13 @@ public abstract class ServerCommand extends BaseCommand {
                             (host == null ? "127.0.0.1" : host) + ":" + (port == null ? SeedText.DEFAULT_PORT : port))
                     .seeds());
         }
-        if (seeds.isEmpty() && saved == null) {
+        if (seeds.isEmpty() && saved == null && !kube.areGiven()) {
             throw usageError("Name a node of the deployment (host:port, a redis:// URI, -h and -p) or --connection.");
         }
         ConnectionSettings settings = new ConnectionSettings(
-                        saved == null ? seeds.get(0).hostAndPort() : saved,
+                        saved != null
+                                ? saved
+                                : seeds.isEmpty() ? "" : seeds.get(0).hostAndPort(),
                         ConnectionLabel.NONE,
                         seeds,
                         user.isEmpty() ? parsed.user() : user,

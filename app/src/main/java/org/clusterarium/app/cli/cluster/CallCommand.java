@@ -66,7 +66,7 @@ public final class CallCommand extends ServerCommand {
 
     @Override
     protected int run() throws IOException {
-        int seeds = isNode(words.get(0)) ? 1 : 0;
+        int seeds = namesServers(words.get(0)) ? 1 : 0;
         if (words.size() == seeds) {
             throw usageError("Which command shall be sent? It comes last, such as: " + words.get(0) + " DBSIZE");
         }

@@ -230,6 +230,11 @@ public final class CheckCommand extends ServerCommand {
             for (ClusterNode replica : topology.replicasOf(followed.id())) {
                 console.println(indent + "replica " + replica.name() + " ("
                         + replica.id().shortForm() + "...)"
+                        + session.gateway()
+                                .kubernetes()
+                                .flatMap(pods -> pods.podAt(replica.address()))
+                                .map(pod -> " on " + ShortNames.of(topology).of(replica.id()))
+                                .orElse("")
                         + (byId.containsKey(replica.id()) ? "" : " does not answer"));
                 printReplicas(console, replica, indent + "  ");
             }

@@ -178,7 +178,12 @@ public final class EditKeyCommand extends KeyCommand {
     private String serverArguments(ConnectionRequest request) {
         return request.saved().isPresent()
                 ? "--connection " + quoted(request.saved().get())
-                : request.seeds().getFirst().hostAndPort();
+                : request.settings()
+                        .kubernetes()
+                        .map(target -> "--context " + quoted(target.context()) + " --namespace "
+                                + quoted(target.namespace()) + (target.secrets().isEmpty() ? " " : " --read-secrets ")
+                                + quoted(target.name()))
+                        .orElseGet(() -> request.seeds().getFirst().hostAndPort());
     }
 
     private String quoted(String word) {

@@ -9,7 +9,6 @@ import org.clusterarium.app.cli.operation.PreviewedPlan;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
@@ -38,7 +37,7 @@ public abstract class SentinelCommand extends OperationCommand {
     /** Returns the leading words that are addresses (they contain a colon). Empty if an option names the server. */
     private List<String> seeds() {
         return words().stream()
-                .takeWhile(word -> !isServerNamed() && SeedText.hasColon(word))
+                .takeWhile(word -> !isServerNamed() && namesServers(word))
                 .toList();
     }
 

@@ -23,7 +23,6 @@ import org.clusterarium.app.collector.IncidentDocument;
 import org.clusterarium.app.collector.MetricsText;
 import org.clusterarium.app.collector.Notifier;
 import org.clusterarium.app.engine.connect.NodeSecret;
-import org.clusterarium.app.engine.connect.SshTunnel;
 import org.clusterarium.app.engine.history.CollectorHistory;
 import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
 import org.clusterarium.app.engine.monitor.fleet.Recorder;
@@ -122,7 +121,7 @@ public final class WatchCommand extends ServerCommand {
     protected int run() throws IOException {
         List<ConnectionRequest> requests =
                 new ArrayList<>(deployments.stream().map(this::deployment).toList());
-        if (isServerNamed() && requests.isEmpty()) {
+        if ((isServerNamed() || isOnKubernetes()) && requests.isEmpty()) {
             requests.add(request(List.of()));
         } else if (isServerNamed()) {
             throw usageError("Name the deployments either by addresses, or by -h, -p or --connection.");
@@ -285,7 +284,7 @@ public final class WatchCommand extends ServerCommand {
                 settings,
                 servers.isPresent() ? node -> servers : environment.secrets(request, settings),
                 sentinels.isPresent() ? sentinels : environment.sentinelSecret(request),
-                ssh.isPresent() ? SshTunnel.of(settings.ssh(), () -> ssh) : environment.tunnel(settings),
+                ssh.isPresent() ? environment.tunnel(settings, () -> ssh) : environment.tunnel(settings),
                 environment.audit(settings),
                 Optional.of(place -> OperationService.on(place, environment.journals())));
         session.throttleWhileHidden();

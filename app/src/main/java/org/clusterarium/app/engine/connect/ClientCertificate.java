@@ -38,8 +38,10 @@ public final class ClientCertificate {
 
     private static Optional<Instant> expiry(String file) {
         try {
-            return Optional.of(
-                    PemFiles.certificates(file).getFirst().getNotAfter().toInstant());
+            return Optional.of(PemFiles.certificates(new PemFiles.Source(file, Optional.empty()))
+                    .getFirst()
+                    .getNotAfter()
+                    .toInstant());
         } catch (IOException noCertificate) {
             return Optional.empty();
         }

@@ -2,13 +2,18 @@ package org.clusterarium.app.engine.connect;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.kubernetes.KubeDeployment;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
+import org.clusterarium.model.kubernetes.SecretKey;
 import org.clusterarium.model.observe.ExpectedServers;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -50,7 +55,7 @@ public record GatewayOptions(
                 tunnel,
                 listener,
                 new Endpoints(new ExpectedServers(System::nanoTime)),
-                new TlsMaterial(tls));
+                new TlsMaterial(tls, tunnel::certificates));
     }
 
     /** Judges the identity that each connection shows. */
@@ -128,6 +133,31 @@ public record GatewayOptions(
 
         /** Returns the socket address at which to reach the node; fails with {@link TroubleException} if there is no route. Never blocks. */
         CompletionStage<InetSocketAddress> route(NodeAddress node);
+
+        /** Present if the nodes are reached through Kubernetes. */
+        default Optional<KubeDeployment> kubernetes() {
+            return Optional.empty();
+        }
+
+        /** Returns the settings with the addresses that the pods have now. Blocks. */
+        default ConnectionSettings located(ConnectionSettings given) throws TroubleException {
+            return kubernetes().isPresent() ? given.at(kubernetes().get().refresh()) : given;
+        }
+
+        /** The texts in PEM format that the last route has found for TLS. A file that the user has named comes first. Never blocks. */
+        default Map<SecretKey.Use, String> certificates() {
+            return Map.of();
+        }
+
+        /** Adds the password that the intermediary has for the servers, where the user has given none. */
+        default SecretSupplier serverLogin(SecretSupplier given) {
+            return given;
+        }
+
+        /** As {@link #serverLogin}, for Sentinels. */
+        default Optional<NodeSecret> sentinelLogin(Optional<NodeSecret> given) {
+            return given;
+        }
 
         @Override
         default void close() {}

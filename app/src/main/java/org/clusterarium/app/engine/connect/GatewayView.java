@@ -155,6 +155,11 @@ class GatewayView implements ClusterGateway {
     }
 
     @Override
+    public Supplier<NodeAddress> follow(NodeAddress node) {
+        return gateway.kubernetes().map(pods -> pods.follow(node)).orElse(() -> node);
+    }
+
+    @Override
     public Optional<PasswordHolder> passwords() {
         return Optional.of(gateway.passwords);
     }

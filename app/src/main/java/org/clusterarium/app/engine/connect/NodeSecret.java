@@ -74,6 +74,11 @@ public final class NodeSecret {
         return user.isEmpty() ? Optional.empty() : Optional.of(user);
     }
 
+    /** @param source gives the password, by the age that it may have */
+    static NodeSecret from(Optional<String> user, Function<Duration, CompletionStage<char[]>> source) {
+        return new NodeSecret(user, source, true);
+    }
+
     /** @param user empty for the default user */
     public static NodeSecret of(String user, char[] password) {
         return new NodeSecret(named(user), password);

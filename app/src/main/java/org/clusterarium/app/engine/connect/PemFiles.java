@@ -12,7 +12,9 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -34,11 +36,30 @@ final class PemFiles {
 
     private PemFiles() {}
 
+    /**
+     * A file, or a text in its place.
+     *
+     * @param file empty if there is neither; for a text, what messages call it
+     */
+    record Source(String file, Optional<String> text) {
+        /** Changes with the content. */
+        Stream<Long> stamps() {
+            return text.map(known -> Stream.of((long) known.hashCode()))
+                    .orElseGet(() -> Stream.of(new File(file).lastModified(), new File(file).length()));
+        }
+
+        @Override
+        public String toString() {
+            return file;
+        }
+    }
+
     /** All certificates of a file; at least one. */
-    static List<X509Certificate> certificates(String file) throws TroubleException {
+    static List<X509Certificate> certificates(Source source) throws TroubleException {
+        String file = source.file();
         List<X509Certificate> certificates = new ArrayList<>();
         try {
-            for (PemObject block : blocks(file)) {
+            for (PemObject block : blocks(source)) {
                 if (block.getType().endsWith("CERTIFICATE")) {
                     certificates.add((X509Certificate) CertificateFactory.getInstance("X.509")
                             .generateCertificate(new ByteArrayInputStream(block.getContent())));
@@ -54,8 +75,9 @@ final class PemFiles {
     }
 
     /** The private key of a certificate, from PKCS#8, PKCS#1 or SEC 1. */
-    static PrivateKey key(String file, X509Certificate certificate) throws TroubleException {
-        PemObject block = blocks(file).stream()
+    static PrivateKey key(Source source, X509Certificate certificate) throws TroubleException {
+        String file = source.file();
+        PemObject block = blocks(source).stream()
                 .filter(one -> one.getType().endsWith("PRIVATE KEY"))
                 .findFirst()
                 .orElseThrow(() -> unusable(file, "has no private key in PEM format"));
@@ -89,15 +111,18 @@ final class PemFiles {
         };
     }
 
-    private static List<PemObject> blocks(String file) throws TroubleException {
+    private static List<PemObject> blocks(Source source) throws TroubleException {
+        String file = source.file();
         File place = new File(file);
-        if (!place.isFile() || place.length() > MAX_BYTES) {
+        if (source.text().isEmpty() && (!place.isFile() || place.length() > MAX_BYTES)) {
             throw unusable(file, place.isFile() ? "is larger than 1 MB" : "is no file");
         }
         try {
             // a terminal or a chat indents and pads the lines
-            String text =
-                    TextFiles.read(place.toPath()).lines().map(String::strip).collect(Collectors.joining("\n"));
+            String text = (source.text().isPresent() ? source.text().get() : TextFiles.read(place.toPath()))
+                    .lines()
+                    .map(String::strip)
+                    .collect(Collectors.joining("\n"));
             PemReader reader = new PemReader(new StringReader(text));
             List<PemObject> blocks = new ArrayList<>();
             for (PemObject block = reader.readPemObject(); block != null; block = reader.readPemObject()) {

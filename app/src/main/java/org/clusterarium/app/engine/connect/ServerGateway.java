@@ -16,6 +16,7 @@ import org.clusterarium.app.engine.connect.ExchangeListener.Exchange;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.MemberTrust.Logins;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.kubernetes.KubeDeployment;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
@@ -101,6 +102,11 @@ public final class ServerGateway implements SessionGateway {
     @Override
     public Runnable holdServers() {
         return options.servers().hold();
+    }
+
+    @Override
+    public Optional<KubeDeployment> kubernetes() {
+        return options.tunnel().kubernetes();
     }
 
     /** Which server each reachable address has led to. */

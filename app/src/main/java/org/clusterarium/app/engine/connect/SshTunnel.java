@@ -105,16 +105,16 @@ public final class SshTunnel implements Tunnel {
                     throw trouble;
                 }
             }
-            return new InetSocketAddress(SocksTunnel.LOOPBACK, port);
+            return new InetSocketAddress(LoopbackRelay.LOOPBACK, port);
         }
 
         private void logIn() throws IOException {
             requireOpen();
             // ssh cannot choose the port of a dynamic forward itself
-            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral(SocksTunnel.LOOPBACK))) {
+            try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral(LoopbackRelay.LOOPBACK))) {
                 port = free.getLocalPort();
             }
-            SshProcess ssh = command.start(List.of("-N", "-D", SocksTunnel.LOOPBACK + ":" + port), List.of());
+            SshProcess ssh = command.start(List.of("-N", "-D", LoopbackRelay.LOOPBACK + ":" + port), List.of());
             process = Optional.of(ssh);
             requireOpen();
             ssh.awaitForward(port);

@@ -3,7 +3,6 @@ package org.clusterarium.app.engine.connect;
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.SslVerifyMode;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SNIHostName;
@@ -26,6 +26,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings.Verifica
 import org.clusterarium.model.deployment.ServerCertificate;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.kubernetes.SecretKey;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
@@ -36,6 +37,7 @@ public final class TlsMaterial {
     private static final long RECENT_MILLIS = 60_000;
 
     private final TlsSettings tls;
+    private final Supplier<Map<SecretKey.Use, String>> texts;
     private final Map<String, ServerCertificate> presented = new ConcurrentHashMap<>();
     private @Nullable Loaded loaded;
 
@@ -43,8 +45,10 @@ public final class TlsMaterial {
     private record Loaded(
             List<Long> stamps, KeyManagerFactory keys, TrustManagerFactory authorities, SSLContext context) {}
 
-    TlsMaterial(TlsSettings tls) {
+    /** @param texts stand in for the files that the settings do not name */
+    TlsMaterial(TlsSettings tls, Supplier<Map<SecretKey.Use, String>> texts) {
         this.tls = tls;
+        this.texts = texts;
     }
 
     /** @throws TroubleException if TLS is on, and a file is unusable */
@@ -55,14 +59,17 @@ public final class TlsMaterial {
     }
 
     private synchronized Loaded load() throws TroubleException {
-        List<Long> stamps = Stream.of(tls.caFile(), tls.certificateFile(), tls.keyFile())
-                .map(File::new)
-                .flatMap(file -> Stream.of(file.lastModified(), file.length()))
+        Map<SecretKey.Use, String> now = texts.get();
+        PemFiles.Source authority = source(tls.caFile(), now.get(SecretKey.Use.AUTHORITY));
+        PemFiles.Source certificate = source(tls.certificateFile(), now.get(SecretKey.Use.CERTIFICATE));
+        PemFiles.Source key = source(tls.keyFile(), now.get(SecretKey.Use.PRIVATE_KEY));
+        List<Long> stamps = Stream.of(authority, certificate, key)
+                .flatMap(PemFiles.Source::stamps)
                 .toList();
         if (loaded == null || !loaded.stamps().equals(stamps)) {
             try {
-                KeyManagerFactory keys = keys();
-                TrustManagerFactory authorities = authorities();
+                KeyManagerFactory keys = keys(certificate, key);
+                TrustManagerFactory authorities = authorities(authority);
                 SSLContext context = SSLContext.getInstance("TLS");
                 context.init(keys.getKeyManagers(), authorities.getTrustManagers(), null);
                 loaded = new Loaded(stamps, keys, authorities, context);
@@ -75,34 +82,38 @@ public final class TlsMaterial {
         return loaded;
     }
 
-    private KeyManagerFactory keys() throws GeneralSecurityException, IOException {
-        if (tls.certificateFile().isEmpty() != tls.keyFile().isEmpty()) {
+    private static PemFiles.Source source(String file, @Nullable String text) {
+        return file.isEmpty() && text != null
+                ? new PemFiles.Source("the Secret", Optional.of(text))
+                : new PemFiles.Source(file, Optional.empty());
+    }
+
+    private static KeyManagerFactory keys(PemFiles.Source certificate, PemFiles.Source key)
+            throws GeneralSecurityException, IOException {
+        if (certificate.file().isEmpty() != key.file().isEmpty()) {
             throw PemFiles.unusable(
-                    tls.certificateFile() + tls.keyFile(),
-                    tls.keyFile().isEmpty() ? "needs its key file" : "needs its certificate file");
+                    certificate.file() + key.file(),
+                    key.file().isEmpty() ? "needs its key file" : "needs its certificate file");
         }
         KeyStore store = emptyStore();
-        if (!tls.keyFile().isEmpty()) {
-            List<X509Certificate> chain = PemFiles.certificates(tls.certificateFile());
+        if (!key.file().isEmpty()) {
+            List<X509Certificate> chain = PemFiles.certificates(certificate);
             store.setKeyEntry(
-                    "client",
-                    PemFiles.key(tls.keyFile(), chain.getFirst()),
-                    new char[0],
-                    chain.toArray(X509Certificate[]::new));
+                    "client", PemFiles.key(key, chain.getFirst()), new char[0], chain.toArray(X509Certificate[]::new));
         }
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, new char[0]);
         return keys;
     }
 
-    private TrustManagerFactory authorities() throws GeneralSecurityException, IOException {
+    private TrustManagerFactory authorities(PemFiles.Source trusted) throws GeneralSecurityException, IOException {
         if (tls.verification() == Verification.NOTHING) {
             return InsecureTrustManagerFactory.INSTANCE;
         }
         KeyStore store = null;
-        if (!tls.caFile().isEmpty()) {
+        if (!trusted.file().isEmpty()) {
             store = emptyStore();
-            for (X509Certificate authority : PemFiles.certificates(tls.caFile())) {
+            for (X509Certificate authority : PemFiles.certificates(trusted)) {
                 store.setCertificateEntry("authority-" + store.size(), authority);
             }
         }

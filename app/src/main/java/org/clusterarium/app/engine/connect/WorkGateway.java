@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.clusterarium.app.engine.kubernetes.KubeDeployment;
+import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.plan.LockClaim;
@@ -15,6 +18,16 @@ import org.clusterarium.model.topology.NodeAddress;
 /** The gateways of a session, as operations need them. */
 public interface WorkGateway extends DataSource {
     ConnectionMode mode();
+
+    /** Present if the servers are reached through Kubernetes. */
+    default Optional<KubeDeployment> kubernetes() {
+        return Optional.empty();
+    }
+
+    /** Adds what Kubernetes knows about machines, zones and pods to what the user has given. Never blocks. */
+    default FailureDomains domains(FailureDomains given, AddressMap routes) {
+        return kubernetes().map(pods -> given.over(pods.domains(routes))).orElse(given);
+    }
 
     /** The gateway for polls and surveys. It uses addresses as they are, without the address map. */
     ClusterGateway forPolling();

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.model.operation.MigrateCommand;
@@ -20,7 +21,7 @@ import org.clusterarium.model.topology.NodeId;
 
 /** The announced addresses of the nodes of an operation, and the port and credentials that MIGRATE needs to reach each of them. */
 public final class NodeRoutes {
-    private final Map<NodeId, NodeAddress> addresses = new TreeMap<>();
+    private final Map<NodeId, Supplier<NodeAddress>> addresses = new TreeMap<>();
     private final List<NodeId> masters;
     private final List<NodeId> members;
     private final List<NodeId> dead;
@@ -35,11 +36,11 @@ public final class NodeRoutes {
     /** @param ports by which the nodes send keys to each other */
     NodeRoutes(ClusterTopology topology, List<PlannedNode> newcomers, SecretSupplier secrets, PeerAddresses ports) {
         this.ports = ports;
-        newcomers.forEach(node -> addresses.put(node.id(), node.address()));
+        newcomers.forEach(node -> addresses.put(node.id(), ports.follow(node.address())));
         // a node that has never met another does not know its own address
         topology.nodes().stream()
                 .filter(node -> !node.address().host().isEmpty() || !addresses.containsKey(node.id()))
-                .forEach(node -> addresses.put(node.id(), node.address()));
+                .forEach(node -> addresses.put(node.id(), ports.follow(node.address())));
         masters = topology.nodes().stream()
                 .filter(node -> node.isMaster() && node.isUsable())
                 .map(ClusterNode::id)
@@ -66,11 +67,11 @@ public final class NodeRoutes {
 
     /** @throws IllegalStateException if there is no such node */
     public NodeAddress addressOf(NodeId node) {
-        NodeAddress address = addresses.get(node);
+        Supplier<NodeAddress> address = addresses.get(node);
         if (address == null) {
             throw new RefusedException(PlanObstacle.NO_SUCH_NODE, node);
         }
-        return address;
+        return address.get();
     }
 
     /** The address at which the other nodes meet this one. */
@@ -105,7 +106,7 @@ public final class NodeRoutes {
     /** Whether the password of any server contains whitespace. */
     public boolean hasPasswordWithSpaces() {
         return addresses.values().stream()
-                .flatMap(address -> secrets.secretFor(address).stream())
+                .flatMap(address -> secrets.secretFor(address.get()).stream())
                 .anyMatch(secret -> CharBuffer.wrap(secret.password()).chars().anyMatch(Character::isWhitespace));
     }
 

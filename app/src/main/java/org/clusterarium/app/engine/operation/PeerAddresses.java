@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.JoinCandidates;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -20,7 +22,7 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 final class PeerAddresses {
     /** Uses the listed addresses, without asking the servers. */
-    static final PeerAddresses AS_ANNOUNCED = new PeerAddresses(Map.of());
+    static final PeerAddresses AS_ANNOUNCED = new PeerAddresses(Map.of(), node -> () -> node);
 
     private static final String ANNOUNCED_IP = "cluster-announce-ip";
     private static final List<NodeCommand> QUESTIONS = Stream.of(
@@ -29,9 +31,17 @@ final class PeerAddresses {
             .toList();
 
     private final Map<String, Map<String, String>> settings;
+    private final Function<NodeAddress, Supplier<NodeAddress>> follower;
 
-    private PeerAddresses(Map<String, Map<String, String>> settings) {
+    private PeerAddresses(
+            Map<String, Map<String, String>> settings, Function<NodeAddress, Supplier<NodeAddress>> follower) {
         this.settings = settings;
+        this.follower = follower;
+    }
+
+    /** See {@link ClusterGateway#follow}. */
+    Supplier<NodeAddress> follow(NodeAddress listed) {
+        return follower.apply(listed);
     }
 
     /** Queries the settings of all nodes in parallel; pass the result to {@link #of}. */
@@ -58,7 +68,7 @@ final class PeerAddresses {
             }
             settings.put(node.hostAndPort(), own);
         });
-        return new PeerAddresses(settings);
+        return new PeerAddresses(settings, gateway::follow);
     }
 
     /** A node that has met no other is known by the name that the user has typed, and MEET takes no names. */

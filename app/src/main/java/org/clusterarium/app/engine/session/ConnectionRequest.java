@@ -53,7 +53,11 @@ public record ConnectionRequest(
     }
 
     public ConnectionRequest named(String name) {
-        return new ConnectionRequest(saved, settings.withName(name), seeds, passwordFile, ask, other, sentinels);
+        return with(settings.withName(name));
+    }
+
+    public ConnectionRequest with(ConnectionSettings changed) {
+        return new ConnectionRequest(saved, changed, seeds, passwordFile, ask, other, sentinels);
     }
 
     /** Returns a copy with another login. */

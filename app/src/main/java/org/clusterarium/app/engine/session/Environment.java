@@ -12,13 +12,17 @@ import java.util.Properties;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.clusterarium.app.engine.connect.AuditLog;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.HostResolver;
+import org.clusterarium.app.engine.connect.KubeTunnel;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.SshTunnel;
+import org.clusterarium.app.engine.kubernetes.KubeDeployment;
+import org.clusterarium.app.engine.kubernetes.UserKubeconfig;
 import org.clusterarium.app.engine.operation.run.OperationJournals;
 import org.clusterarium.app.engine.storage.Keychain;
 import org.clusterarium.app.engine.storage.KnownServers;
@@ -145,7 +149,10 @@ public record Environment(
 
     /** The PROD guard. A connection given by name uses its own label, as in the window; one given by addresses gets the labels of all saved connections to them. */
     ProductionGuard guard(ConnectionRequest request, ConnectionSettings settings, String confirmation) {
-        return new ProductionGuard(settings, request.seeds().isEmpty() ? List.of() : saved(), confirmation);
+        return new ProductionGuard(
+                settings,
+                request.seeds().isEmpty() && request.settings().kubernetes().isEmpty() ? List.of() : saved(),
+                confirmation);
     }
 
     /** The password from file, terminal, command, environment or keychain, in this order; none if there is none. */
@@ -257,7 +264,19 @@ public record Environment(
         if (border.isPresent()) {
             return border.get().tunnel();
         }
-        return SshTunnel.of(settings.ssh(), () -> sshPassword(settings.name()));
+        return tunnel(settings, () -> sshPassword(settings.name()));
+    }
+
+    /** @param sshPassword is asked for at each login at an SSH server */
+    public Tunnel tunnel(ConnectionSettings settings, Supplier<Optional<char[]>> sshPassword) {
+        return settings.kubernetes().isPresent()
+                ? new KubeTunnel(
+                        new KubeDeployment(kubeconfig(), settings.kubernetes().get()))
+                : SshTunnel.of(settings.ssh(), sshPassword);
+    }
+
+    public UserKubeconfig kubeconfig() {
+        return new UserKubeconfig(properties, variables);
     }
 
     /** @param name of the connection whose password may be in the keychain */

@@ -30,6 +30,7 @@ record NoAnswerText(
         List<String> lines = new ArrayList<>(troubles.stream()
                 .map(trouble -> ClientCertificate.explain(trouble, settings.tls()))
                 .map(words)
+                .distinct()
                 .toList());
         if (!sentinels.isEmpty()) {
             String masters = sentinels.describeMasters();
@@ -49,6 +50,12 @@ record NoAnswerText(
                     + ", --askpass, --pass-file or --pass-command; that of Sentinels from "
                     + Environment.SENTINEL_PASSWORD_VARIABLE
                     + ".");
+        }
+        if (settings.kubernetes().filter(target -> target.secrets().isEmpty()).isPresent()
+                && troubles.stream()
+                        .anyMatch(trouble ->
+                                trouble.kind().isLoginFailure() || trouble.kind() == TroubleKind.TLS_UNTRUSTED)) {
+            lines.add("With --read-secrets, passwords and certificates come from the Secrets that the pods use.");
         }
         if (!settings.user().isEmpty()
                 && !isPasswordMissing

@@ -56,6 +56,11 @@ public record ProductionGuard(ConnectionSettings target, List<ConnectionSettings
 
     /** Whether a saved connection has one of these servers. Behind another SSH server, a loopback address is another machine. */
     private boolean leadsTo(ConnectionSettings other, Set<String> servers) {
+        if (other.kubernetes().isPresent()
+                && target.kubernetes().isPresent()
+                && other.kubernetes().get().isSame(target.kubernetes().get())) {
+            return true;
+        }
         boolean sameMachine = other.ssh().host().equals(target.ssh().host());
         return Stream.concat(other.seeds().stream(), other.lastKnown().stream())
                 .filter(address -> sameMachine || !NodeAddress.isLoopback(address.host()))

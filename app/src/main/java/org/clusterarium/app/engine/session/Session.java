@@ -186,7 +186,7 @@ public record Session(
 
     /** The views of all nodes, merged. */
     public ClusterTopology topology() {
-        return MergedView.of(views());
+        return domains.get().named(MergedView.of(views()));
     }
 
     /** The addresses of the nodes that answered. */
@@ -241,6 +241,7 @@ public record Session(
         ShortNames names = ShortNames.of(now);
         List<NodeId> found = now.nodes().stream()
                 .filter(node -> names.of(node.id()).equals(text)
+                        || !text.isEmpty() && node.hostname().equals(text)
                         || node.address().hostAndPort().equals(place)
                         || routes.reachable(node.id(), node.address())
                                 .hostAndPort()

@@ -20,6 +20,7 @@ import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.RecentCommands;
 import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.kubernetes.KubeDeployment;
 import org.clusterarium.app.engine.monitor.poll.SessionWork;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries;
@@ -34,6 +35,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.text.ShellText;
 import org.clusterarium.model.topology.NodeAddress;
 
@@ -63,7 +65,27 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
      * @throws IllegalStateException if the servers are labelled PROD and their name was not typed
      */
     public Session open(ConnectionRequest request, Options options) throws IOException {
-        ConnectionSettings settings = environment.settings(request);
+        ConnectionSettings given = environment.settings(request);
+        Tunnel tunnel = environment.tunnel(given);
+        try {
+            return open(request, options, request.seeds().isEmpty() ? located(given, tunnel) : given, tunnel);
+        } catch (IOException | RuntimeException e) {
+            tunnel.close();
+            throw e;
+        }
+    }
+
+    private ConnectionSettings located(ConnectionSettings given, Tunnel tunnel) throws IOException {
+        try {
+            return tunnel.located(given);
+        } catch (Trouble.TroubleException e) {
+            throw new IOException(
+                    troubleWords.apply(new Trouble(given.seeds().getFirst(), e.kind(), Failures.message(e), 0)), e);
+        }
+    }
+
+    private Session open(ConnectionRequest request, Options options, ConnectionSettings settings, Tunnel tunnel)
+            throws IOException {
         ProductionGuard guard = options.mode() == ConnectionMode.OPERATE
                 ? environment.guard(request, settings, options.confirmation())
                 : null;
@@ -72,15 +94,15 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
         }
         AuditLog audit = environment.audit(settings);
         NodeTroubles troubles = new NodeTroubles(Time.REAL::nowMicros);
-        SecretSupplier secrets = environment.secrets(request, settings);
-        ServerGateway gateway = ServerGateway.forCommandLine(
-                gatewayOptions(settings, options, secrets, environment.tunnel(settings), audit, troubles));
+        SecretSupplier secrets = tunnel.serverLogin(environment.secrets(request, settings));
+        ServerGateway gateway =
+                ServerGateway.forCommandLine(gatewayOptions(settings, options, secrets, tunnel, audit, troubles));
         gateway.trustOnly(settings.seeds(), settings.lastKnown());
         gateway.timeout(GatewayLimits.REMOTE.commandTimeout());
         try {
             List<NodeAddress> seeds = request.seeds().isEmpty() ? seedsOrOthers(gateway, settings) : settings.seeds();
-            Session.SentinelLookup sentinels =
-                    new Session.SentinelLookup(gateway, environment.sentinelSecret(request), seeds);
+            Session.SentinelLookup sentinels = new Session.SentinelLookup(
+                    gateway, tunnel.sentinelLogin(environment.sentinelSecret(request)), seeds);
             MappedSurvey survey =
                     MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap(), sentinels.known());
             List<Trouble> reasons = troubles.now();
@@ -111,11 +133,19 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             warnOfGuessedAddresses(survey.guessed());
             warnOfUnencryptedPassword(settings, secrets, answers);
             warnOfUnprovenServers(gateway, answers);
+            gateway.kubernetes().ifPresent(this::warnOfMissingRights);
             // clients are redirected to the announced addresses, so those should answer too
             List<NodeAddress> expected = Stream.concat(seeds.stream(), survey.unvisited(settings.addressMap()).stream())
                     .toList();
             List<Trouble> missed = survey.missed(troubles.now(), expected);
-            return new Session(gateway, secrets, answers, missed, troubles::now, sentinels, settings::domains);
+            return new Session(
+                    gateway,
+                    secrets,
+                    answers,
+                    missed,
+                    troubles::now,
+                    sentinels,
+                    () -> gateway.domains(settings.domains(), gateway.routes()));
         } catch (IOException | RuntimeException e) {
             gateway.close();
             throw e;
@@ -174,15 +204,19 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             Tunnel tunnel,
             AuditLog audit,
             Optional<SessionWork.Maker> worker) {
+        SecretSupplier logins = tunnel.serverLogin(secrets);
         RecentCommands log = new RecentCommands(Time.REAL::nowMicros, cliOptions(settings));
         NodeTroubles troubles = new NodeTroubles(Time.REAL::nowMicros);
         ServerGateway gateway =
-                new ServerGateway(gatewayOptions(settings, Options.WATCH, secrets, tunnel, audit, log, troubles));
+                new ServerGateway(gatewayOptions(settings, Options.WATCH, logins, tunnel, audit, log, troubles));
         gateway.trustOnly(settings.seeds(), settings.lastKnown());
+        tunnel.kubernetes()
+                .ifPresent(pods -> pods.onChange(pod -> gateway.trustOnly(
+                        pod.containers().stream().map(pod::address).toList(), List.of())));
         RemoteSession session = new RemoteSession(
                 settings,
                 gateway,
-                new RemoteSession.Logins(secrets, sentinels),
+                new RemoteSession.Logins(logins, tunnel.sentinelLogin(sentinels)),
                 new RemoteSession.GatewayListeners(troubles, log, audit::beforeOperating),
                 worker,
                 Time.REAL);
@@ -211,6 +245,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
         List<NodeAddress> reached =
                 answers.stream().map(NodeObservation::address).toList();
         boolean isUnencrypted = !settings.tls().enabled()
+                && settings.kubernetes().isEmpty()
                 && (!settings.ssh().enabled() || settings.ssh().isProxy());
         Predicate<NodeAddress> hasPassword =
                 node -> secrets.secretFor(node).filter(NodeSecret::hasPassword).isPresent();
@@ -236,6 +271,15 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             warnings.accept("no run id or node id from " + unproven
                     + ", so it is not proven that each connection reaches the same server");
         }
+    }
+
+    private void warnOfMissingRights(KubeDeployment deployment) {
+        deployment
+                .missingRights()
+                .forEach(right -> warnings.accept("you lack this right in Kubernetes: " + right.text()
+                        + (right.resource().equals("nodes")
+                                ? "; the state of nodes is unknown, and so are zones that pods do not name"
+                                : "")));
     }
 
     private void warnOfGuessedAddresses(AddressMap guessed) {

@@ -31,6 +31,7 @@ import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.topology.BusLink;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.RecordedTimeline;
@@ -357,9 +358,13 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     }
 
     private DeploymentSnapshot onMachines(DeploymentSnapshot polled) {
+        FailureDomains given = domains.get();
+        ClusterTopology named = given.named(polled.topology());
         return HostGrouping.apply(
-                polled,
-                resolver.complete(domains.get(), polled.topology(), polled.sentinels(), poller.zones()),
+                given.pods().isEmpty()
+                        ? polled
+                        : polled.with(named.equals(latest.topology()) ? latest.topology() : named),
+                resolver.complete(given, polled.topology(), polled.sentinels(), poller.zones()),
                 latest);
     }
 }

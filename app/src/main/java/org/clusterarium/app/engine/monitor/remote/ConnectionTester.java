@@ -82,12 +82,14 @@ public final class ConnectionTester {
      * @param log is notified of every command
      */
     public static ConnectReport test(
-            ConnectionSettings settings,
+            ConnectionSettings given,
             SecretSupplier secrets,
             Optional<NodeSecret> ofSentinels,
             Tunnel tunnel,
             ExchangeListener log) {
-        ConnectionTester tester = new ConnectionTester(settings, secrets, ofSentinels, tunnel, log);
+        ConnectionSettings settings = located(given, tunnel);
+        ConnectionTester tester = new ConnectionTester(
+                settings, tunnel.serverLogin(secrets), tunnel.sentinelLogin(ofSentinels), tunnel, log);
         try {
             ConnectReport report = tester.report(settings.seeds());
             if (isAnyReached(report) || settings.lastKnown().isEmpty()) {
@@ -98,6 +100,14 @@ public final class ConnectionTester {
             return isAnyReached(ofAll) ? ofAll : report;
         } finally {
             tester.gateway.close();
+        }
+    }
+
+    private static ConnectionSettings located(ConnectionSettings given, Tunnel tunnel) {
+        try {
+            return tunnel.located(given);
+        } catch (Trouble.TroubleException eachSeedFailsWithIt) {
+            return given;
         }
     }
 

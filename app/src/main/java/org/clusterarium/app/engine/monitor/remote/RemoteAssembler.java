@@ -21,6 +21,7 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.kubernetes.Workload;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeLocations;
 import org.clusterarium.model.observe.NodeObservation;
@@ -52,8 +53,12 @@ final class RemoteAssembler {
     private final NodeTroubles troubles;
     private volatile AddressMap saved;
     private final Consumer<AddressMap> onRoutesChanged;
-    private final Set<NodeAddress> seeds;
-    private final List<NodeAddress> typedSeeds;
+    private volatile Set<NodeAddress> seeds;
+    private volatile List<NodeAddress> typedSeeds;
+
+    /** The addresses that pods have had. */
+    private final Set<NodeAddress> formerSeeds = ConcurrentHashMap.newKeySet();
+
     private final Set<NodeId> members = new HashSet<>();
     private volatile AddressMap known;
     private final TlsSettings tls;
@@ -86,6 +91,15 @@ final class RemoteAssembler {
     /** Returns the address by which the others know the server that is reached here, also if it has only just been added. */
     NodeAddress announced(NodeAddress reachable) {
         return saved.announced(reachable);
+    }
+
+    /** Replaces the seeds with the addresses that the servers' pods have now. */
+    void follow(Workload pods) {
+        formerSeeds.addAll(seeds);
+        seeds = new LinkedHashSet<>(pods.servers());
+        typedSeeds = pods.servers();
+        formerSeeds.removeAll(seeds);
+        pods.sentinels().forEach(formerSeeds::remove);
     }
 
     RemovedServers removed() {
@@ -200,6 +214,8 @@ final class RemoteAssembler {
         return troubles.now().stream()
                 .filter(trouble -> !removed.isAt(trouble.node()))
                 .filter(isOfMember)
+                .filter(trouble -> !formerSeeds.contains(trouble.node())
+                        || latest.topology().nodes().stream().anyMatch(node -> isAt(trouble, node.address())))
                 .filter(trouble -> others.stream().noneMatch(replica -> isAt(trouble, replica)))
                 .map(trouble -> expiry.isPresent() ? ClientCertificate.explain(trouble, tls, expiry) : trouble)
                 .toList();

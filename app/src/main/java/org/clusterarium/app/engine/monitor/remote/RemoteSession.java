@@ -1,10 +1,8 @@
 package org.clusterarium.app.engine.monitor.remote;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -15,6 +13,7 @@ import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.SessionGateway;
 import org.clusterarium.app.engine.key.KeyWork;
+import org.clusterarium.app.engine.kubernetes.KubeDeployment;
 import org.clusterarium.app.engine.monitor.poll.ClusterSession;
 import org.clusterarium.app.engine.monitor.poll.PollPlan;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
@@ -34,7 +33,6 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
@@ -42,12 +40,13 @@ import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
+import org.clusterarium.model.kubernetes.KubeRight;
+import org.clusterarium.model.kubernetes.Pod;
+import org.clusterarium.model.kubernetes.Workload;
 import org.clusterarium.model.observe.GossipRecorder;
 import org.clusterarium.model.observe.Surroundings;
-import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.LockObstacle;
-import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.BusLink;
@@ -55,7 +54,6 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.PastEvents;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.Timeline;
@@ -139,9 +137,11 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                 () -> Surroundings.REMOTE);
         cluster.setTroubleSupplier(listeners.troubles()::now);
         cluster.watchedBy(watch::latest);
-        cluster.placedBy(settings::domains);
+        cluster.placedBy(() -> gateway.domains(settings.domains(), assembler.known()));
+        gateway.kubernetes().ifPresent(pods -> pods.onChange(pod -> follow(pods.workload(), pod)));
         cluster.onSnapshot(this::onSnapshot);
-        SessionAccess place = new SessionAccess(gateway, logins.servers(), new Guide(), time);
+        SessionAccess place = new SessionAccess(
+                gateway, logins.servers(), new RemoteGuide(cluster, assembler, watch, listeners.troubles()), time);
         this.work = worker.map(maker -> maker.on(place));
         this.keys = new KeyWork(gateway.onKeys(), () -> latest().topology());
     }
@@ -159,6 +159,31 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                                 .filter(this::isReachable)
                                 .map(node -> assembler.known().reachable(node.id(), node.address()))
                                 .toList());
+    }
+
+    /** Asks each pod at the address that it has now: after a restart of all pods, no server knows the others. */
+    private void follow(Workload pods, Pod changed) {
+        assembler.follow(pods);
+        changed.containers().stream()
+                .filter(one -> one.isSentinel() && !changed.ip().isEmpty())
+                .map(changed::address)
+                .forEach(watch::add);
+        refresh();
+    }
+
+    @Override
+    public List<Pod> pods() {
+        return gateway.kubernetes().map(KubeDeployment::pods).orElse(List.of());
+    }
+
+    @Override
+    public Optional<Pod> podAt(NodeAddress address) {
+        return gateway.kubernetes().flatMap(pods -> pods.podAt(routes().reachable(address)));
+    }
+
+    @Override
+    public List<KubeRight> missingInKubernetes() {
+        return gateway.kubernetes().map(KubeDeployment::missingRights).orElse(List.of());
     }
 
     private List<BusLink> linksOf(NodeId node) {
@@ -386,86 +411,6 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         watch.close();
         cluster.close();
         events.ifPresent(log -> log.finish(timeline(), latest()));
-    }
-
-    /** Gives operations the addresses of the nodes as of the last poll. */
-    private final class Guide implements SessionAccess.Guide {
-        @Override
-        public List<NodeAddress> nodes() {
-            Set<NodeAddress> nodes = addressesOf(RemoteSession.this::isReachable);
-            nodes.removeIf(assembler.removed()::isAt);
-            nodes.addAll(assembler.servers(watch.latest()));
-            return List.copyOf(nodes);
-        }
-
-        @Override
-        public List<NodeAddress> members() {
-            Set<NodeAddress> members = addressesOf(any -> true);
-            return members.isEmpty()
-                    ? nodes()
-                    : nodes().stream().filter(members::contains).toList();
-        }
-
-        @Override
-        public DeploymentSnapshot polled() {
-            return latest();
-        }
-
-        @Override
-        public AddressMap routes() {
-            return assembler.known();
-        }
-
-        @Override
-        public void reachedAt(AddressMap.Entry route) {
-            assembler.learn(route);
-        }
-
-        @Override
-        public void alsoPoll(List<NodeAddress> replicas) {
-            assembler.alsoPoll(replicas);
-        }
-
-        @Override
-        public void forgetTrouble(NodeAddress server) {
-            listeners.troubles().forget(server);
-        }
-
-        @Override
-        public void starting(Plan plan) {
-            assembler.removed().expect(plan, routes());
-        }
-
-        @Override
-        public void stopped(OperationState state) {
-            boolean isDone = state.phase() == OperationState.OperationPhase.DONE;
-            assembler.removed().settle(state.operation().plan(), isDone, nowMicros());
-        }
-
-        @Override
-        public SentinelReports sentinels() {
-            return watch.afterFirstSearch();
-        }
-
-        @Override
-        public FailureDomains domains() {
-            return cluster.givenDomains();
-        }
-
-        @Override
-        public Map<NodeId, String> reportedZones() {
-            return cluster.reportedZones();
-        }
-
-        @Override
-        public Optional<Path> ownFolder() {
-            return Optional.empty();
-        }
-
-        @Override
-        public void refresh() {
-            RemoteSession.this.refresh();
-        }
     }
 
     private void onSnapshot(DeploymentSnapshot snapshot) {

@@ -191,7 +191,7 @@ public final class Inspector {
         return new ClusterSurvey(
                         time.nowMicros(),
                         new ClusterObservation(views, domains, facts, epochs, configuration),
-                        new ClusterPicture(merged, domains, facts, figures(merged, details)),
+                        new ClusterPicture(given.named(merged), domains, facts, figures(merged, details)),
                         counted.withCopies(new CopiedSlots(queries, answers, counted).find()),
                         troublesOfMembers(answers, merged))
                 .with(sentinels.isEmpty() ? sentinels : sentinels.with(promotionChecks(answers, facts)));

@@ -43,6 +43,8 @@ record ShutdownStep(PlanStep.Shutdown step) implements Step {
     }
 
     private static boolean isGone(NodeReply ping) {
-        return ping instanceof NodeReply.Unreachable lost && lost.kind() != TroubleKind.NO_ANSWER;
+        return ping instanceof NodeReply.Unreachable lost
+                && lost.kind() != TroubleKind.NO_ANSWER
+                && !lost.kind().isOfAccess();
     }
 }
