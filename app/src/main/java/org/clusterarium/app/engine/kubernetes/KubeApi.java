@@ -200,6 +200,8 @@ public final class KubeApi {
                 () -> build.apply(client.http()
                         .newWebSocketBuilder()
                         .uri(URI.create(client.server() + path))
+                        // without it, Kubernetes answers a watch with 403
+                        .header("Origin", client.server())
                         .connectTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)),
                 timeout,
                 right);
