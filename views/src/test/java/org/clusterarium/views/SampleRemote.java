@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.key.KeyService;
+import org.clusterarium.model.kubernetes.PodAccess;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
@@ -33,6 +34,7 @@ public final class SampleRemote implements Deployment, RemoteConnection {
     private Optional<Operations> operations = Optional.empty();
     private Optional<KeyService> keys = Optional.empty();
     private Optional<ServerConsole> console = Optional.empty();
+    private Optional<PodAccess> pods = Optional.empty();
     private ConnectionMode mode = ConnectionMode.OBSERVE;
 
     public SampleRemote(ConnectionLabel label) {
@@ -43,6 +45,17 @@ public final class SampleRemote implements Deployment, RemoteConnection {
     public SampleRemote offering(Operations port) {
         operations = Optional.of(port);
         return this;
+    }
+
+    /** The same servers, on Kubernetes. */
+    public SampleRemote offering(PodAccess access) {
+        pods = Optional.of(access);
+        return this;
+    }
+
+    @Override
+    public Optional<PodAccess> podAccess() {
+        return pods;
     }
 
     /** The same servers, with keys. */

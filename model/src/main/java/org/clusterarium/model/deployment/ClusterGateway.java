@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.clusterarium.model.kubernetes.PodAccess;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -149,6 +150,11 @@ public interface ClusterGateway extends AutoCloseable {
     /** Gives the address of this node from now on. It changes if the node is a pod, and comes back with another IP address. Never blocks. */
     default Supplier<NodeAddress> follow(NodeAddress node) {
         return () -> node;
+    }
+
+    /** Empty unless the servers are reached through Kubernetes. */
+    default Optional<PodAccess> podAccess() {
+        return Optional.empty();
     }
 
     /** Empty where servers have no logins, as in a simulation. */

@@ -3,6 +3,7 @@ package org.clusterarium.model.deployment;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.clusterarium.model.text.ShellText;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -13,6 +14,9 @@ import org.clusterarium.model.topology.SlotSet;
  * A password becomes a placeholder, so a shell refuses the line until the user supplies it.
  */
 public final class CommandText {
+    /** No server has this command. The logs have it for the eviction of a pod, with the context, the namespace and the pod. */
+    public static final String EVICT = "EVICT";
+
     private static final String HIDDEN = ShellText.missing("REDIS_PASSWORD");
     private static final int LONGEST_ARGUMENT = 100;
     private static final int MAX_ARGUMENTS = 40;
@@ -59,6 +63,9 @@ public final class CommandText {
             case "CONFIG":
             case "SENTINEL":
                 settings();
+                break;
+            case EVICT:
+                IntStream.range(1, count()).forEach(i -> words.add(quoted(command.text(i))));
                 break;
             case "ACL":
                 acl();

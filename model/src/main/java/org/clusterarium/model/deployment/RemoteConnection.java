@@ -3,8 +3,7 @@ package org.clusterarium.model.deployment;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.kubernetes.KubeRight;
-import org.clusterarium.model.kubernetes.Pod;
-import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.kubernetes.PodAccess;
 
 /** The connection to a deployment that this program did not start. Safe to call from any thread; nothing blocks. */
 public interface RemoteConnection {
@@ -20,13 +19,8 @@ public interface RemoteConnection {
                 .findFirst();
     }
 
-    /** The pods as Kubernetes has described them last; none for a connection that does not use it. */
-    default List<Pod> pods() {
-        return List.of();
-    }
-
-    /** The pod at an announced or reachable address, or the one that has replaced it. */
-    default Optional<Pod> podAt(NodeAddress address) {
+    /** Empty unless the servers are reached through Kubernetes. */
+    default Optional<PodAccess> podAccess() {
         return Optional.empty();
     }
 

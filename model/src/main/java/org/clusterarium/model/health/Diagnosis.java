@@ -136,7 +136,7 @@ public record Diagnosis(
             Set<NodeId> away = new TreeSet<>();
             for (OperationStep begun : operation.steps(StepStatus.BEGUN)) {
                 switch (begun.step()) {
-                    case PlanStep.HandOver step -> away.addAll(step.nodes());
+                    case PlanStep.Restart step -> away.addAll(step.nodes());
                     case PlanStep.AwaitReturn step -> away.addAll(step.nodes());
                     case PlanStep.VerifyRestart step -> away.addAll(step.nodes());
                     case PlanStep.AwaitReplica step -> away.add(step.replica());

@@ -65,6 +65,26 @@ public sealed interface IncidentFact {
     record HostCutOff(long timeMicros, String host, List<NodeId> servers, boolean isInCluster, OptionalLong untilMicros)
             implements OfHost {}
 
+    /** A cause that Kubernetes has reported.  */
+    sealed interface OfKubernetes extends IncidentFact {
+        /** No later failure has this cause. By default, an evicted pod may run for another 30 s. */
+        default long lastEffectMicros() {
+            return timeMicros() + (this instanceof PodEvicted ? 35_000_000 : 5_000_000);
+        }
+    }
+
+    /** A container of this pod was killed because memory ran out. */
+    @WireName("OomKilled")
+    record OomKilled(long timeMicros, String pod) implements OfKubernetes {}
+
+    /** @param reason the name that Kubernetes has for the kind of eviction, such as {@code PreemptionByScheduler} */
+    @WireName("PodEvicted")
+    record PodEvicted(long timeMicros, String pod, String reason) implements OfKubernetes {}
+
+    /** A Kubernetes node that has pods of the deployment stopped being ready. */
+    @WireName("NodeNotReady")
+    record NodeNotReady(long timeMicros, String host) implements OfKubernetes {}
+
     /** The start or end of an outage that is dated to this moment can lie anywhere in this span. */
     @WireName("Imprecise")
     record Imprecise(long timeMicros, long earliestMicros, long latestMicros) implements IncidentFact {}

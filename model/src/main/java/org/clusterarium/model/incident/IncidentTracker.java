@@ -13,6 +13,7 @@ import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.kubernetes.Pod;
 
 /**
  * Detects the incidents of one deployment from its polls. An incident begins when a server fails or a new finding appears, and ends when all that is gone again.
@@ -35,6 +36,7 @@ public final class IncidentTracker {
     private final NavigableMap<Long, Incident> recent = new TreeMap<>();
 
     private final LossAnswers losses = new LossAnswers();
+    private final KubernetesCauses causes = new KubernetesCauses();
     private Optional<Watch> watch = Optional.empty();
     private boolean isOperating;
     private boolean isForming;
@@ -171,6 +173,15 @@ public final class IncidentTracker {
         isOperating = isUnderWay;
     }
 
+    /**
+     * Tells how Kubernetes describes the pods now.
+     *
+     * @param disrupted the pods that it has lately begun to evict
+     */
+    public void notePods(List<Pod> pods, List<Pod> disrupted, long nowMicros) {
+        causes.note(pods, disrupted, nowMicros);
+    }
+
     /** Tells that this program did not run between two moments. Pauses between polls cannot show that: a calm deployment in the background has long ones. */
     public void noteSleep(long fromMicros, long toMicros) {
         sleep = Optional.of(new IncidentFact.Gap(toMicros, fromMicros));
@@ -232,6 +243,7 @@ public final class IncidentTracker {
                 .findFirst()
                 .ifPresent(oldest -> recent.remove(oldest.startMicros()));
         losses.update(recent.values());
+        causes.keepFor(recent.values(), now.timeMicros() - MAX_PAUSE_MICROS);
     }
 
     /** Whether any part of an incident has ended during a gap, so that no poll has seen when. */
@@ -260,7 +272,7 @@ public final class IncidentTracker {
 
     /** All incidents that last, and the latest of those that have ended; the oldest first. */
     public List<Incident> incidents() {
-        return recent.values().stream().map(losses::addTo).toList();
+        return causes.addTo(recent.values()).stream().map(losses::addTo).toList();
     }
 
     private Optional<Episode> newest() {

@@ -74,6 +74,13 @@ public record Pod(
         return containers.stream().anyMatch(container -> container.port() == port);
     }
 
+    /** Whether its owner makes a pod with the same name after an eviction. The owners of Deployments, DaemonSets and Jobs choose new names. */
+    public boolean keepsItsName() {
+        return owners.stream()
+                .anyMatch(owner -> !List.of("ReplicaSet", "ReplicationController", "DaemonSet", "Job", "Node")
+                        .contains(owner.kind()));
+    }
+
     public Pod on(Node known) {
         return new Pod(name, uid, ip, known, status, containers, labels, annotations, owners, secrets);
     }

@@ -184,7 +184,7 @@ public final class RecoveryAdvisor {
         }
         List<NodeId> last = List.of();
         for (OperationStep step : operation.steps()) {
-            if (step.step() instanceof PlanStep.HandOver work && !isYetToCome(step)) {
+            if (step.step() instanceof PlanStep.Restart work && !isYetToCome(step)) {
                 last = work.nodes();
             }
         }

@@ -56,6 +56,8 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 case PlanStep.Reset(var node, var hard) -> reset(node);
                 case PlanStep.AwaitAgreement wait -> runAs(new PlanStep.AwaitAgreement(then.memberCount()));
                 case PlanStep.HandOver(var host, var nodes) -> runAs(new PlanStep.HandOver(host, currentIds(nodes)));
+                case PlanStep.Evict(var pod, var host, var nodes) ->
+                    runAs(new PlanStep.Evict(pod, host, currentIds(nodes)));
                 case PlanStep.AwaitReturn(var nodes) -> {
                     List<NodeId> known = currentIds(nodes);
                     yield known.isEmpty() ? notNeeded() : runAs(new PlanStep.AwaitReturn(known));

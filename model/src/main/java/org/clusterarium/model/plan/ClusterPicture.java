@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.FailureDomains;
+import org.clusterarium.model.kubernetes.PodMap;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -30,10 +31,21 @@ public record ClusterPicture(
         FailureDomains domains,
         Map<NodeId, ServerState> facts,
         SlotFigures figures,
-        Watching watching) {
+        Watching watching,
+        PodMap pods) {
     public ClusterPicture {
 
         facts = Collections.unmodifiableMap(new TreeMap<>(facts));
+    }
+
+    /** Creates a picture of servers outside Kubernetes. */
+    public ClusterPicture(
+            ClusterTopology topology,
+            FailureDomains domains,
+            Map<NodeId, ServerState> facts,
+            SlotFigures figures,
+            Watching watching) {
+        this(topology, domains, facts, figures, watching, PodMap.NONE);
     }
 
     /** Creates a picture without Sentinels. */
@@ -54,17 +66,22 @@ public record ClusterPicture(
     }
 
     public ClusterPicture with(ClusterTopology other) {
-        return new ClusterPicture(other, domains, facts, figures, watching);
+        return new ClusterPicture(other, domains, facts, figures, watching, pods);
     }
 
     /** Returns a copy with what the slots hold. */
     public ClusterPicture with(SlotFigures measured) {
-        return new ClusterPicture(topology, domains, facts, measured, watching);
+        return new ClusterPicture(topology, domains, facts, measured, watching, pods);
     }
 
     /** Returns a copy with the Sentinels that watch. */
     public ClusterPicture with(Watching sentinels) {
-        return new ClusterPicture(topology, domains, facts, figures, sentinels);
+        return new ClusterPicture(topology, domains, facts, figures, sentinels, pods);
+    }
+
+    /** Returns a copy with the pods of the servers and Sentinels. */
+    public ClusterPicture with(PodMap placed) {
+        return new ClusterPicture(topology, domains, facts, figures, watching, placed);
     }
 
     /** The picture after an empty node has joined as a master without slots. */
@@ -78,7 +95,7 @@ public record ClusterPicture(
                         node.zone().map(zone -> Map.of(key, zone)).orElse(Map.of()))
                 .over(domains);
         PlannedNode planned = new PlannedNode(node.id(), node.address(), node.host());
-        return new ClusterPicture(Projection.joined(topology, planned), more, facts, figures, watching);
+        return new ClusterPicture(Projection.joined(topology, planned), more, facts, figures, watching, pods);
     }
 
     /** Returns the node's host, which is its failure domain. */

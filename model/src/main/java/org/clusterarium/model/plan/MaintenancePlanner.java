@@ -6,9 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.clusterarium.model.kubernetes.Pod;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -22,12 +24,14 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /**
  * Plans rolling maintenance, zone by zone, host by host or node by node. A host's masters fail over to replicas on other hosts, and the plan waits until the old masters follow
- * the new ones. Then the host is handed over to the user. The next host is not touched before this one's nodes are back and in sync.
+ * the new ones. Then the host is handed over to the user. The next host is not touched before this one's nodes are back and in sync. On Kubernetes, the pods of the host are evicted
+ * instead, one at a time.
  */
 public final class MaintenancePlanner {
     private final ClusterPicture picture;
     private final PlanBuilder plan;
     private final String version;
+    private final Set<String> evicted = new TreeSet<>();
 
     /** The cluster as it will be after the failovers that were planned so far. */
     private ClusterPicture now;
@@ -209,7 +213,7 @@ public final class MaintenancePlanner {
                 failOver(master.id(), successor.id());
             }
         }
-        handOver(name, there.stream().map(ClusterNode::id).toList());
+        handOver(name, there);
         restartSentinels(address -> hosts.stream().anyMatch(host -> picture.isOn(address, host)), true);
     }
 
@@ -222,24 +226,70 @@ public final class MaintenancePlanner {
 
     /** @param withHost whether the Sentinels were stopped together with the host */
     private void restartSentinels(Predicate<NodeAddress> isMeant, boolean withHost) {
-        SentinelReports reports = picture.watching().reports();
-        for (SentinelReport sentinel : reports.all()) {
+        for (SentinelReport sentinel : picture.watching().reports().all()) {
             boolean isThere = sentinel.answers() && isMeant.test(sentinel.address());
             if (isThere && (withHost || needsUpgrade(sentinel.version()))) {
-                reports.masterNames().stream()
-                        .findFirst()
-                        .map(name -> SentinelPlanner.restart(reports, name, sentinel.address(), version, withHost))
-                        .ifPresent(plan::add);
+                picture.pods()
+                        .at(sentinel.address())
+                        .ifPresentOrElse(
+                                pod -> {
+                                    // a Sentinel beside a server restarts with that server
+                                    if (pod.containers().stream().allMatch(Pod.Container::isSentinel)) {
+                                        evict(pod);
+                                    }
+                                },
+                                () -> addRestart(sentinel, withHost));
             }
         }
     }
 
-    private void handOver(ClusterNode node) {
-        handOver(picture.hostOf(node), List.of(node.id()));
+    private void addRestart(SentinelReport sentinel, boolean isStopped) {
+        SentinelReports reports = picture.watching().reports();
+        reports.masterNames().stream()
+                .findFirst()
+                .map(name -> SentinelPlanner.restart(reports, name, sentinel.address(), version, isStopped))
+                .ifPresent(plan::add);
     }
 
-    private void handOver(String host, List<NodeId> nodes) {
-        plan.add(new PlanStep.HandOver(host, nodes));
+    private void handOver(ClusterNode node) {
+        handOver(picture.hostOf(node), List.of(node));
+    }
+
+    private void handOver(String host, List<ClusterNode> nodes) {
+        List<NodeId> byHand = new ArrayList<>();
+        for (ClusterNode node : nodes) {
+            picture.pods().at(node.address()).ifPresentOrElse(this::evict, () -> byHand.add(node.id()));
+        }
+        if (!byHand.isEmpty()) {
+            plan.add(new PlanStep.HandOver(host, byHand));
+            awaitReturn(byHand);
+        }
+    }
+
+    private void evict(Pod pod) {
+        List<ClusterNode> servers = picture.topology().nodes().stream()
+                .filter(node -> picture.pods().isIn(node.address(), pod.name()))
+                .toList();
+        if (!pod.keepsItsName()) {
+            throw new RefusedException(PodObstacle.POD_RENAMED, pod.name());
+        } else if (!picture.topology().has(Capability.BUS)
+                && servers.stream().anyMatch(node -> node.address().host().equals(pod.ip()))) {
+            // later steps would tell servers to replicate from an address that no pod has any more
+            throw new RefusedException(PodObstacle.POD_KNOWN_BY_IP, pod.name());
+        } else if (!evicted.add(pod.name())) {
+            return;
+        }
+        List<NodeId> nodes = servers.stream().map(ClusterNode::id).toList();
+        plan.add(new PlanStep.Evict(pod.name(), pod.node().name(), nodes));
+        if (!nodes.isEmpty()) {
+            awaitReturn(nodes);
+        }
+        picture.watching().reports().all().stream()
+                .filter(sentinel -> sentinel.answers() && picture.pods().isIn(sentinel.address(), pod.name()))
+                .forEach(sentinel -> addRestart(sentinel, true));
+    }
+
+    private void awaitReturn(List<NodeId> nodes) {
         // verify first: an old version may never get in sync, and a full sync would hide lost data
         plan.add(new PlanStep.VerifyRestart(version, nodes));
         plan.add(new PlanStep.AwaitReturn(nodes));

@@ -314,10 +314,29 @@ public sealed interface PlanStep {
         }
     }
 
+    /** Steps in which servers stop and start again. None of them is a master with keys. */
+    sealed interface Restart extends Passive {
+        String host();
+
+        List<NodeId> nodes();
+    }
+
     /** Hands a host without masters over to the user, and waits until the user confirms that the work is done. */
     @WireName("HandOver")
-    record HandOver(String host, List<NodeId> nodes) implements Passive {
+    record HandOver(String host, List<NodeId> nodes) implements Restart {
         public HandOver {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
+    /**
+     * Evicts a pod as soon as its disruption budget permits, and waits until Kubernetes has replaced it.
+     *
+     * @param nodes the servers in the pod; empty if it has only a Sentinel
+     */
+    @WireName("Evict")
+    record Evict(String pod, String host, List<NodeId> nodes) implements Restart {
+        public Evict {
             nodes = List.copyOf(nodes);
         }
     }

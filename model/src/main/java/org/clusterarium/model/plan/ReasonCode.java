@@ -16,7 +16,8 @@ public sealed interface ReasonCode
                 StepObstacle,
                 MoveObstacle,
                 AtomicObstacle,
-                LockObstacle {
+                LockObstacle,
+                PodObstacle {
     String name();
 
     /** The English template, with placeholders such as {@code {0}}. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.PlacementCheck;
@@ -28,6 +29,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 
@@ -64,15 +66,15 @@ final class MaintenanceRisks {
         ClusterTopology now = picture.topology();
         for (PlanStep step : plan.steps()) {
             now = Projection.after(now, plan, List.of(step));
-            Set<NodeId> away = step instanceof PlanStep.HandOver work ? Set.copyOf(work.nodes()) : Set.of();
+            Set<NodeId> away = step instanceof PlanStep.Restart work ? Set.copyOf(work.nodes()) : Set.of();
             for (NodeId master : lackingReplicas(now, away)) {
                 if (refusing.add(master)) {
                     risks.add(
                             new Risk.WritesStop(master, picture.factsOf(master).wantedReplicas(), !away.isEmpty()));
                 }
             }
-            if (step instanceof PlanStep.HandOver work) {
-                assessHandOver(work, now, known);
+            if (step instanceof PlanStep.Restart work) {
+                assessRestart(work, now, known);
             }
         }
         if (!singlyRestartedNodes.isEmpty()) {
@@ -125,7 +127,7 @@ final class MaintenanceRisks {
                 .isPresent();
     }
 
-    private void assessHandOver(PlanStep.HandOver work, ClusterTopology now, Set<Finding> known) {
+    private void assessRestart(PlanStep.Restart work, ClusterTopology now, Set<Finding> known) {
         List<ClusterNode> others = now.nodes().stream()
                 .filter(node -> !work.nodes().contains(node.id()))
                 .toList();
@@ -135,7 +137,10 @@ final class MaintenanceRisks {
                 .filter(finding -> !known.contains(finding))
                 .sorted(Comparator.comparing(PlacementFinding.MasterWithoutReplica.class::isInstance))
                 .toList());
-        findings.addAll(withoutSentinels(work));
+        findings.addAll(withoutSentinels(
+                work instanceof PlanStep.Evict evict
+                        ? address -> picture.pods().isIn(address, evict.pod())
+                        : onHostsOf(work)));
         boolean isWholeHost =
                 others.stream().noneMatch(node -> picture.hostOf(node).equals(work.host()));
         boolean isOnlyReplica = work.nodes().size() == 1
@@ -144,20 +149,26 @@ final class MaintenanceRisks {
             singlyRestartedNodes.addAll(work.nodes());
             mastersWithoutReplica.addAll(findings);
         } else if (!findings.isEmpty()) {
-            risks.add(new Risk.DuringMaintenance(isWholeHost ? work.host() : "", work.nodes(), findings));
+            String away = work instanceof PlanStep.Evict evict ? evict.pod() : isWholeHost ? work.host() : "";
+            risks.add(new Risk.DuringMaintenance(away, work.nodes(), findings));
         }
     }
 
-    /** Reports the masters that the Sentinels on the remaining hosts could no longer fail over. */
-    private List<Finding> withoutSentinels(PlanStep.HandOver work) {
-        SentinelReports reports = picture.watching().reports();
+    /** Whether an address is on a host that the user may stop in this step. */
+    private Predicate<NodeAddress> onHostsOf(PlanStep.Restart work) {
         Set<String> hosts = picture.topology().nodes().stream()
                 .filter(node ->
                         work.nodes().contains(node.id()) && (work.nodes().size() > 1 || isOnlyServerOfHost(node)))
                 .map(picture::hostOf)
                 .collect(Collectors.toSet());
-        SentinelReports left = reports.after(address -> hosts.stream().anyMatch(host -> picture.isOn(address, host))
-                || picture.domains().zoneOf(address).equals(Optional.of(work.host())));
+        return address -> hosts.stream().anyMatch(host -> picture.isOn(address, host))
+                || picture.domains().zoneOf(address).equals(Optional.of(work.host()));
+    }
+
+    /** Reports the masters that the remaining Sentinels could no longer fail over. */
+    private List<Finding> withoutSentinels(Predicate<NodeAddress> isAway) {
+        SentinelReports reports = picture.watching().reports();
+        SentinelReports left = reports.after(isAway);
         List<Finding> findings = new ArrayList<>();
         for (String name : reports.masterNames()) {
             FailoverOutlook outlook = FailoverOutlook.of(left, name);

@@ -52,7 +52,7 @@ public sealed interface Risk {
     /**
      * A temporary weakness: a failure that the deployment survives now, but not while servers are down for maintenance.
      *
-     * @param host the host of these servers, if all its servers are down; else empty
+     * @param host the host of these servers, if all its servers are down, or their pod; else empty
      */
     @WireName("Meanwhile")
     @Rated(Level.MEDIUM)
@@ -485,6 +485,9 @@ public sealed interface Risk {
     @WireName("MasterLeftBehind")
     @Rated(Level.HIGH)
     record MasterLeftBehind(NodeId old, NodeId master, long oldKeys, long keys) implements Risk {}
+
+    /** Risks of servers in pods. */
+    sealed interface OfPods extends Risk permits KubernetesRisk {}
 
     /** Sentinels lose the login, the scripts and the epoch of this name. Without the epoch, they cannot correct a Sentinel that none of them lists now. */
     @WireName("SentinelsStartAnew")

@@ -75,6 +75,7 @@ final class RiskAssessor {
                 picture.topology().masters().stream().map(ClusterNode::id).toArray(NodeId[]::new));
         assessor.risks.addAll(SettingRisks.risks(plan, picture));
 
+        assessor.risks.addAll(KubeOperator.risks(plan, picture, after));
         plan.steps().forEach(assessor::assessStep);
         assessor.dropLossesAtReplacedTargets();
         UndoPlanner.undo(plan, picture.topology()).irreversible().stream()

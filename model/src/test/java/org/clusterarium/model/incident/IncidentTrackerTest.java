@@ -34,6 +34,7 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.kubernetes.Pod;
 import org.clusterarium.model.observe.Question;
 import org.clusterarium.model.observe.Testimony;
 import org.clusterarium.model.topology.AddressId;
@@ -167,6 +168,48 @@ class IncidentTrackerTest {
                 false,
                 obstacles(id),
                 runIds.getOrDefault(id, ""));
+    }
+
+    private static Pod pod(String disruption, boolean isNodeReady, long oomKillMicros) {
+        Pod.Termination end = new Pod.Termination("OOMKilled", 137, oomKillMicros / 1_000);
+        return new Pod(
+                "shop-2",
+                "uid",
+                "",
+                new Pod.Node("node2", "", Optional.of(isNodeReady)),
+                new Pod.Status(true, false, disruption, 0),
+                List.of(new Pod.Container("redis", 6379, false, 1, Optional.of(end))),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                Map.of());
+    }
+
+    @Test
+    void kubernetesExplainsAFailureOnceAndOnlyWithReportsOfThatTime() {
+        long earlierKill = now;
+        poll(20);
+        long evicted = now;
+        List<Pod> disrupted = List.of(pod("EvictionByEvictionAPI", true, earlierKill));
+        tracker.notePods(disrupted, disrupted, now);
+        poll(20);
+        assertThat(incidents()).isEmpty();
+
+        dead = Set.of(M2);
+        flag(M2);
+        poll(50);
+        long reported = now;
+        for (int i = 0; i < 3; i++) {
+            tracker.notePods(List.of(pod("", false, reported)), disrupted, now);
+            poll(1);
+        }
+
+        assertThat(only().facts())
+                .filteredOn(IncidentFact.OfKubernetes.class::isInstance)
+                .containsExactly(
+                        new IncidentFact.PodEvicted(evicted, "shop-2", "EvictionByEvictionAPI"),
+                        new IncidentFact.NodeNotReady(reported, "node2"),
+                        new IncidentFact.OomKilled(reported, "shop-2"));
     }
 
     @Test

@@ -21,6 +21,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.control.ShardStyle;
+import org.clusterarium.views.page.CopyableText;
 import org.clusterarium.views.plan.PlanStory.NodeLine;
 import org.clusterarium.views.plan.PlanStory.Warning;
 import org.clusterarium.views.words.Messages;
@@ -119,7 +120,7 @@ public final class PlanPreviewView extends VBox {
             level.setMaxWidth(Double.MAX_VALUE);
             level.setAlignment(Pos.CENTER);
             GridPane.setValignment(level, VPos.TOP);
-            Label text = Parts.paragraph(warning.text());
+            Region text = warning.hasCommand() ? new CopyableText(warning.text()) : Parts.paragraph(warning.text());
             GridPane.setHgrow(text, Priority.ALWAYS);
             grid.addRow(row++, level, text);
         }

@@ -63,7 +63,7 @@ public record PlanStory(
             boolean changed) {}
 
     /** Something to know before it runs. */
-    public record Warning(Risk.Level level, String word, String text) {}
+    public record Warning(Risk.Level level, String word, String text, boolean hasCommand) {}
 
     public PlanStory {
         facts = List.copyOf(facts);

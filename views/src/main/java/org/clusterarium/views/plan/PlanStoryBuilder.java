@@ -15,6 +15,7 @@ import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Projection;
+import org.clusterarium.model.preview.KubernetesRisk;
 import org.clusterarium.model.preview.MoveRates.Estimate;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.PlanPreview.NodeChange;
@@ -221,7 +222,12 @@ public final class PlanStoryBuilder {
         List<Warning> warnings = new ArrayList<>();
         for (Risk risk : risks) {
             if (!belongsToCombinedWarning(risk) && !isRoutine(risk)) {
-                warnings.add(new Warning(risk.level(), words.level(risk.level()), words.risk(risk)));
+                warnings.add(new Warning(
+                        risk.level(),
+                        words.level(risk.level()),
+                        words.risk(risk),
+                        risk instanceof KubernetesRisk.OperatorUndoes undoes
+                                && !undoes.pause().isEmpty()));
             }
         }
         String irreversibleSteps = risks.stream()
@@ -230,7 +236,10 @@ public final class PlanStoryBuilder {
                 .collect(Collectors.joining(texts.get("separator")));
         if (!irreversibleSteps.isEmpty()) {
             warnings.add(new Warning(
-                    Risk.Level.LOW, words.level(Risk.Level.LOW), texts.get("risk.Irreversible", irreversibleSteps)));
+                    Risk.Level.LOW,
+                    words.level(Risk.Level.LOW),
+                    texts.get("risk.Irreversible", irreversibleSteps),
+                    false));
         }
         return warnings;
     }

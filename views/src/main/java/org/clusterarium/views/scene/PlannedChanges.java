@@ -74,7 +74,7 @@ final class PlannedChanges {
     private void read(PlanStep step) {
         switch (step) {
             case PlanStep.Configure it -> note(it.node(), "plan.option", it.parameter());
-            case PlanStep.HandOver it -> it.nodes().forEach(node -> note(node, "plan.work"));
+            case PlanStep.Restart it -> it.nodes().forEach(node -> note(node, "plan.work"));
             case PlanStep.ReloadCertificate it -> note(it.node(), "plan.option", "tls-cert-file");
             case PlanStep.SaveData it -> note(it.node(), "plan.saved");
             case PlanStep.ImportKeys _, PlanStep.RestoreData _ ->

@@ -27,6 +27,8 @@ record DeploymentPage(String id, Place place, Scope scope, Function<Context, Con
         SENTINELS,
         /** Real servers that can be queried; not simulations. */
         SERVERS,
+        /** Deployments that are reached through Kubernetes. */
+        PODS,
         /** Deployments with a recorded history. */
         RECORDED
     }

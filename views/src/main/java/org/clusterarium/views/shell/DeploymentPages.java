@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.watch.Deployment;
@@ -50,6 +51,7 @@ final class DeploymentPages {
             new DeploymentPage("chaos", Place.LIVE, Scope.LABS, LivePages::chaos),
             new DeploymentPage("state", Place.LIVE, Scope.ALL, LivePages::state),
             new DeploymentPage("whatif", Place.LIVE, Scope.ALL, LivePages::whatIf),
+            new DeploymentPage("pods", Place.LIVE, Scope.PODS, LivePages::pods),
             new DeploymentPage("experiment", Place.LIVE, Scope.LABS, LivePages::experiment),
             new DeploymentPage("futures", Place.LIVE, Scope.SIMULATIONS, LivePages::futures),
             new DeploymentPage("nodes", Place.TABLES, Scope.ALL, LivePages::nodes),
@@ -83,6 +85,11 @@ final class DeploymentPages {
         }
         if (shown.flatMap(Deployment::lab).isPresent()) {
             kinds.add(Scope.LABS);
+        }
+        if (shown.flatMap(Deployment::remote)
+                .flatMap(RemoteConnection::podAccess)
+                .isPresent()) {
+            kinds.add(Scope.PODS);
         }
         if (moment.snapshot().get().topology().has(Capability.BUS)) {
             kinds.add(Scope.CLUSTERS);

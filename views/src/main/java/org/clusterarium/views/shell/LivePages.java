@@ -9,6 +9,8 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.chaos.ChaosView;
 import org.clusterarium.views.chaos.ChaosViewModel;
+import org.clusterarium.views.chaos.EvictionView;
+import org.clusterarium.views.chaos.EvictionViewModel;
 import org.clusterarium.views.chaos.ReportView;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Parts;
@@ -64,6 +66,22 @@ final class LivePages {
                         panel.visibleProperty()),
                 panel::dispose);
         return new Content(page, elapsed -> {}, updates::unsubscribe);
+    }
+
+    /** The chaos panel of a deployment on Kubernetes, above the story. */
+    static Content pods(Context context) {
+        WindowViewModel window = context.window();
+        Messages texts = context.texts(ChaosView.class, "Chaos");
+        EvictionViewModel eviction = new EvictionViewModel(window.moment(), window.windowThread(), texts);
+        ChaosViewModel events = new ChaosViewModel(window.moment(), context.lab(), context.language());
+        ReportView story = new ReportView(window.moment(), texts, texts.get("story.none.remote"));
+        story.setWhole(true);
+        Subscription updates =
+                Subscription.combine(events.report().subscribe(story::show), events::dispose, eviction::dispose);
+        return new Content(
+                DeploymentPages.scrolling(Parts.column("state-column", new EvictionView(eviction, texts), story)),
+                _ -> eviction.refresh(),
+                updates::unsubscribe);
     }
 
     static Content state(Context context) {

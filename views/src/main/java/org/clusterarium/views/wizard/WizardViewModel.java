@@ -21,6 +21,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -373,6 +374,14 @@ public final class WizardViewModel {
         boolean hasBus = moment.snapshot().get().topology().has(Capability.BUS);
         boolean differs = !hasBus && wanted.texts().has("intro.servers");
         boolean isLab = moment.deployment().get().flatMap(Deployment::lab).isPresent();
+        boolean hasPods = moment.deployment()
+                .get()
+                .flatMap(Deployment::remote)
+                .flatMap(RemoteConnection::podAccess)
+                .isPresent();
+        if (hasPods && wanted.texts().has("intro.pods")) {
+            return wanted.texts().get("intro.pods");
+        }
         return wanted.texts()
                 .get(isLab && wanted.texts().has("intro.lab") ? "intro.lab" : differs ? "intro.servers" : "intro");
     }

@@ -82,7 +82,7 @@ public final class IncidentWords {
         List<IncidentFact> first = incident.facts().stream()
                 .filter(fact -> !(fact instanceof IncidentFact.KeysLost || fact instanceof IncidentFact.LossAnswer))
                 .filter(fact -> !(fact instanceof IncidentFact.OfHost || fact instanceof IncidentFact.Imprecise))
-                .filter(fact -> !isPartOfHostCause(fact, incident))
+                .filter(fact -> !(fact instanceof IncidentFact.OfKubernetes) && !isPartOfHostCause(fact, incident))
                 // a return just before the outage belongs to an earlier failure
                 .filter(fact -> !(fact instanceof IncidentFact.Returned && isJustBeforeOutage(fact, incident)))
                 // skip the facts from before the outage, and keep only the user's last change before it
@@ -98,7 +98,8 @@ public final class IncidentWords {
                         + incident.facts().stream()
                                 .filter(fact -> fact instanceof IncidentFact.Gap
                                         || isJustBeforeOutage(fact, incident)
-                                                && !(fact instanceof IncidentFact.Returned))
+                                                && !(fact instanceof IncidentFact.Returned
+                                                        || fact instanceof IncidentFact.OfKubernetes))
                                 .count())
                 .toList();
         Stream<IncidentFact> always =
@@ -182,7 +183,8 @@ public final class IncidentWords {
     private static Stream<IncidentFact> causes(Incident incident, long fromMicros) {
         return incident.facts().stream()
                 .filter(fact -> fact instanceof IncidentFact.OfHost cause
-                        && cause.untilMicros().orElse(Long.MAX_VALUE) >= fromMicros)
+                                && cause.untilMicros().orElse(Long.MAX_VALUE) >= fromMicros
+                        || fact instanceof IncidentFact.OfKubernetes report && report.lastEffectMicros() >= fromMicros)
                 .limit(MAX_LISTED);
     }
 
@@ -399,6 +401,10 @@ public final class IncidentWords {
                 texts.get((f.isInCluster() ? "cutOffCluster" : "cutOffHosts") + tense(incident, f), f.host());
             case IncidentFact.Imprecise f ->
                 texts.get("imprecise", timeNear(f, f.earliestMicros()), timeNear(f, f.latestMicros()));
+            case IncidentFact.OomKilled f -> texts.get("oomKilled", f.pod());
+            case IncidentFact.PodEvicted f ->
+                texts.get(texts.has("evicted." + f.reason()) ? "evicted." + f.reason() : "evicted", f.pod());
+            case IncidentFact.NodeNotReady f -> texts.get("nodeNotReady", f.host());
             case IncidentFact.TookOver f -> texts.get("tookOver", name.of(f.replica()));
             case IncidentFact.KeysLost f -> texts.get("keysLost", name.of(f.master()), f.keys(), f.formerKeys());
             case IncidentFact.LossAnswer f -> lossAnswer(f, name);

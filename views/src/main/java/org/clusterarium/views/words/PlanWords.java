@@ -16,6 +16,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
+import org.clusterarium.model.preview.KubernetesRisk;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.preview.RiskCheck;
@@ -193,7 +194,9 @@ public final class PlanWords {
             case Risk.ByServers(var slots) -> of(slots);
             case Risk.AtomicDefect(var version, var effect, var fixedIn) -> of(version, effect, fixedIn);
             case Risk.AtomicProposed(var source) -> of(source);
-            case Risk.RolesSaved() -> of();
+            case Risk.RolesSaved(), KubernetesRisk.RestartUndoes() -> of();
+            case KubernetesRisk.OperatorUndoes(var operator, var habit, var pause) ->
+                new Object[] {texts.get("operator." + habit, operator), pause};
             case Risk.FunctionsDiffer(var source, var target, var libraries) -> of(source, target, libraries);
 
             case Risk.WaitsForReplicas(var slots, var millis) -> of(slots, quantities.duration(millis));
@@ -272,6 +275,7 @@ public final class PlanWords {
             case Risk.Setting set -> set.effect() == SettingEffect.NOT_EXAMINED ? "" : "." + set.effect();
             case Risk.AtomicDefect defect -> defect.fixedIn().isEmpty() ? "" : ".fixed";
             case Risk.Lag lag -> lag.waits() ? ".waits" : ".lost";
+            case KubernetesRisk.OperatorUndoes undoes -> undoes.pause().isEmpty() ? "" : ".pause";
             case Risk.Memory memory -> memory.guess() ? ".guess" : "";
             case Risk.FullSync copy -> copy.bytes() > 0 ? "" : ".whole";
             case Risk.BigKey big -> big.outlastsNodes() ? ".fatal" : ".slow";

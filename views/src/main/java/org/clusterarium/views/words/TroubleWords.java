@@ -3,6 +3,9 @@ package org.clusterarium.views.words;
 import java.util.Locale;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 
 /** Why a node gives no usable answer, and what to do about it, in words. */
 public final class TroubleWords {
@@ -31,6 +34,13 @@ public final class TroubleWords {
     public String full(Trouble trouble) {
         String detailText = trouble.detail().isBlank() ? "" : " (" + detail(trouble.detail()) + ")";
         return what(trouble) + detailText + " " + remedy(trouble.kind());
+    }
+
+    /** Why a request to Kubernetes has failed, with the remedy if the kind of failure is known. */
+    public String ofKubernetes(Throwable failure) {
+        return Failures.cause(failure) instanceof Trouble.TroubleException known
+                ? full(new Trouble(new NodeAddress("", 0, 0), known.kind(), Failures.message(known), 0))
+                : new ReasonWords(texts.locale(), NodeId::shortForm).of(failure);
     }
 
     /** Translates this program's own words for a missing reply, which replies and journals keep in English. Other texts stay as they are. */

@@ -21,6 +21,8 @@ import org.clusterarium.model.plan.ReasonCode;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.plan.StepObstacle;
+import org.clusterarium.model.preview.KubernetesRisk;
+import org.clusterarium.model.preview.OperatorHabit;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -109,6 +111,17 @@ class PlanWordsTest {
                 }
                 assertThat(words.load(plan, NODE).isPresent()).isEqualTo(measure != Measure.SLOTS);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(OperatorHabit.class)
+    void whatAnOperatorUndoesEndsWithTheCommandThatPausesIt(OperatorHabit habit) {
+        for (Locale language : List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)) {
+            assertThat(new PlanWords(language, id -> "A")
+                            .risk(new KubernetesRisk.OperatorUndoes("valkey-operator", habit, "kubectl annotate")))
+                    .contains("valkey-operator")
+                    .endsWith("kubectl annotate");
         }
     }
 

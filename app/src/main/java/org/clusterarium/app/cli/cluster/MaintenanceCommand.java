@@ -13,7 +13,10 @@ import picocli.CommandLine.Option;
 /** {@code cluster maintenance}. */
 @Command(
         name = "maintenance",
-        description = "Moves the masters away from one host after the other, and waits while you work on the host.")
+        description = {
+            "Moves the masters away from one host after the other, and waits while you work on the host.",
+            "On Kubernetes, it evicts the pods of the host instead, one at a time."
+        })
 public final class MaintenanceCommand extends OperationCommand {
     @Mixin
     private final Seeds seeds = new Seeds();

@@ -22,6 +22,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Pacing;
 import org.clusterarium.model.deployment.PasswordHolder;
 import org.clusterarium.model.deployment.ServerCertificate;
+import org.clusterarium.model.kubernetes.PodAccess;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -157,6 +158,11 @@ class GatewayView implements ClusterGateway {
     @Override
     public Supplier<NodeAddress> follow(NodeAddress node) {
         return gateway.kubernetes().map(pods -> pods.follow(node)).orElse(() -> node);
+    }
+
+    @Override
+    public Optional<PodAccess> podAccess() {
+        return gateway.podAccess();
     }
 
     @Override

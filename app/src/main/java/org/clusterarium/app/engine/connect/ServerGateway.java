@@ -26,6 +26,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Verdict;
+import org.clusterarium.model.kubernetes.PodAccess;
 import org.clusterarium.model.observe.ExpectedServers;
 import org.clusterarium.model.plan.LockClaim;
 import org.clusterarium.model.topology.NodeAddress;
@@ -52,6 +53,7 @@ public final class ServerGateway implements SessionGateway {
     final HeldPasswords passwords;
 
     private final ClusterGateway defaultView;
+    private final Optional<PodAccess> pods;
     private final Duration typedCommandTimeout;
     private volatile ConnectionMode mode;
     private volatile AddressMap routes;
@@ -77,6 +79,7 @@ public final class ServerGateway implements SessionGateway {
         this.typedCommandTimeout = isCommandLine ? options.limits().commandTimeout() : MAX_TIMEOUT;
         this.polling = isCommandLine ? direct : new LettuceTransport(options);
         this.defaultView = new GatewayView(this, CommandPolicy::permits, false, polling);
+        this.pods = options.tunnel().kubernetes().map(deployment -> new PodEvictions(this, deployment));
     }
 
     /** Makes a gateway without Lettuce, for one command. It {@linkplain #holdServers holds its servers} as long as it lives. */
@@ -107,6 +110,11 @@ public final class ServerGateway implements SessionGateway {
     @Override
     public Optional<KubeDeployment> kubernetes() {
         return options.tunnel().kubernetes();
+    }
+
+    @Override
+    public Optional<PodAccess> podAccess() {
+        return pods;
     }
 
     /** Which server each reachable address has led to. */
@@ -314,7 +322,7 @@ public final class ServerGateway implements SessionGateway {
         return exchanges.sending(server, command);
     }
 
-    private void requireOperating(NodeCommand command) {
+    void requireOperating(NodeCommand command) {
         if (mode == ConnectionMode.OBSERVE) {
             throw new CommandRefusedException(command, ConnectionMode.OBSERVE);
         }

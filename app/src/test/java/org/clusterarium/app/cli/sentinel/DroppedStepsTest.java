@@ -61,13 +61,14 @@ class DroppedStepsTest {
     private static final SlotSet SLOT = SlotSet.parse("0");
     private static final int REPLICA = 3;
     private static final int SPARE = 4;
-    /** They only wait, or ask a person. */
+    /** They only wait, or ask a person or Kubernetes. */
     private static final Set<Class<?>> WAITING = Set.of(
             PlanStep.AwaitAgreement.class,
             PlanStep.AwaitReplica.class,
             PlanStep.AwaitClients.class,
             PlanStep.AwaitReturn.class,
             PlanStep.HandOver.class,
+            PlanStep.Evict.class,
             PlanStep.VerifyRestart.class,
             SentinelStep.Restart.class,
             PlanStep.SaveData.class,

@@ -265,7 +265,8 @@ public final class WizardForms {
         form.check("byZone", request.byZone());
         form.showFieldWhile("byZone", request.offersZones());
         form.check("failBack", request.failBack());
-        form.sentence("explain");
+        form.sentence("explain", request.evictsPods().map(evicts -> !evicts));
+        form.sentence("explain.pods", request.evictsPods());
     }
 
     private void replicate(ReplicateViewModel request) {

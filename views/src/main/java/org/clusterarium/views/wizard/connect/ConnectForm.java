@@ -2,6 +2,7 @@ package org.clusterarium.views.wizard.connect;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
@@ -56,6 +57,10 @@ public final class ConnectForm {
     private final StringProperty zones = new SimpleStringProperty("");
     private final StringProperty machines = new SimpleStringProperty("");
     private AddressMap knownAddresses = AddressMap.EMPTY;
+    /** The deployment on Kubernetes that the user has chosen, with the name of its connection unless the user types one. */
+    private Optional<KubernetesViewModel.Choice> choice = Optional.empty();
+
+    private String proposedName = "";
     private ConnectionSettings filled = ConnectionSettings.to("", List.of());
 
     ConnectForm(Messages texts) {
@@ -74,6 +79,8 @@ public final class ConnectForm {
 
     void fill(ConnectionSettings settings) {
         filled = settings;
+        choice = Optional.empty();
+        proposedName = "";
         group.set(settings.listing().group());
         history.set(settings.listing().history().text());
         name.set(settings.name());
@@ -101,6 +108,29 @@ public final class ConnectForm {
         machines.set(DomainLines.text(settings.domains().machines()));
         knownAddresses = settings.addressMap();
         addressMap.set(AddressMapText.of(knownAddresses));
+    }
+
+    /** Leads the connection to a deployment on Kubernetes. */
+    void choose(KubernetesViewModel.Choice chosen, String title) {
+        choice = Optional.of(chosen);
+        proposedName = title;
+        seeds.set(filled.at(chosen.workload()).seeds().stream()
+                .map(NodeAddress::hostAndPort)
+                .collect(Collectors.joining(" ")));
+    }
+
+    /** Forgets the deployment on Kubernetes. The addresses of its pods mean other machines in the user's network, which must get no password. */
+    void leaveKubernetes() {
+        if (usesKubernetes()) {
+            seeds.set("");
+            filled = ConnectionSettings.to("", List.of());
+            choice = Optional.empty();
+            proposedName = "";
+        }
+    }
+
+    boolean usesKubernetes() {
+        return choice.isPresent() || filled.kubernetes().isPresent();
     }
 
     void fillSecrets(Secrets secrets) {
@@ -141,13 +171,13 @@ public final class ConnectForm {
 
             seeds.set(parsed.seeds().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(" ")));
         });
-        String title = name.get().isBlank()
-                ? parsed.seeds().get(0).hostAndPort()
-                : name.get().strip();
+        String unnamed =
+                choice.isPresent() ? proposedName : parsed.seeds().getFirst().hostAndPort();
+        String title = name.get().isBlank() ? unnamed : name.get().strip();
         if (isTaken.test(title)) {
             throw new IllegalArgumentException(texts.get("problem.name", title));
         }
-        return new ConnectionSettings(
+        ConnectionSettings typed = new ConnectionSettings(
                         title,
                         label.get(),
                         parsed.seeds(),
@@ -166,6 +196,9 @@ public final class ConnectForm {
                 .withSentinelUser(sentinelUser.get().strip())
                 .with(Login.NONE.withCommand(passwordCommand.get().strip()))
                 .with(new Listing(group.get().strip(), true, historySource()));
+        return choice.map(chosen ->
+                        typed.through(chosen.context(), chosen.namespace(), chosen.workload(), chosen.readsSecrets()))
+                .orElseGet(() -> typed.through(filled.kubernetes()));
     }
 
     /** The other nodes of the saved connection. They must not get the password once the form names other servers. */

@@ -15,6 +15,7 @@ import javafx.event.EventTarget;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.ProgressIndicator;
@@ -115,7 +116,10 @@ public final class ConnectView extends StackPane {
     private void fillForm() {
         seeds.setPrefRowCount(2);
         seeds.setWrapText(true);
-        form.text("seeds", seeds, viewModel.form().seeds());
+        subscriptions.add(new KubernetesFields(viewModel.kubernetes(), texts, form)::dispose);
+        detail(
+                viewModel.kubernetes().context().isEmpty(),
+                form.text("seeds", seeds, viewModel.form().seeds()));
         subscriptions.add(viewModel
                 .creating()
                 .subscribe(
@@ -195,7 +199,8 @@ public final class ConnectView extends StackPane {
     }
 
     private static boolean isOneLine(EventTarget control) {
-        return control instanceof TextField || control instanceof CheckBox;
+        return control instanceof TextField field && !(field.getParent() instanceof ComboBox)
+                || control instanceof CheckBox;
     }
 
     private void showLines(List<ConnectViewModel.Line> lines) {
@@ -246,7 +251,7 @@ public final class ConnectView extends StackPane {
         showWhile(section, field, field.getLabelFor());
     }
 
-    private static void showWhile(ObservableValue<Boolean> condition, Node... parts) {
+    static void showWhile(ObservableValue<Boolean> condition, Node... parts) {
         for (Node part : parts) {
             part.visibleProperty().bind(condition);
             part.managedProperty().bind(condition);

@@ -2,6 +2,7 @@ package org.clusterarium.views.wizard.connect;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
@@ -56,6 +57,11 @@ public final class ConnectViewModel {
     private final ReadOnlyBooleanWrapper foundEmptyServers = new ReadOnlyBooleanWrapper();
     private Consumer<String> onCreate = name -> {};
     private String editedName = "";
+    private final KubernetesViewModel kubernetes;
+
+    /** Whether the form shows a saved connection because the user has chosen its deployment on Kubernetes. */
+    private boolean showsSavedChoice;
+
     private final LatestRequest connectionTest;
 
     /** Reads the saved passwords. It is cancelled when the form is refilled or closed, because a locked keychain answers late. */
@@ -71,6 +77,39 @@ public final class ConnectViewModel {
         texts = Messages.of(ConnectViewModel.class, "Connect", language);
         words = new ReportWords(texts);
         form = new ConnectForm(texts);
+        kubernetes = new KubernetesViewModel(connections, windowThread, texts, this::choose);
+    }
+
+    private void choose(Optional<KubernetesViewModel.Choice> choice) {
+        connectionTest.cancel();
+        busy.set(false);
+        lines.set(List.of());
+        if (showsSavedChoice) {
+            form.fill(ConnectionSettings.to("", List.of()));
+            showsSavedChoice = false;
+        }
+        choice.ifPresentOrElse(this::connectTo, form::leaveKubernetes);
+    }
+
+    /** A deployment that is saved already keeps its name and its label, which may protect it as production. */
+    private void connectTo(KubernetesViewModel.Choice choice) {
+        List<ConnectionSettings> saved = connections.saved();
+        saved.stream()
+                .filter(one -> choice.isOf(one) && form.name().get().isBlank())
+                .findFirst()
+                .ifPresent(same -> {
+                    Secrets typed = form.secrets();
+                    form.fill(same);
+                    form.fillSecrets(typed);
+                    showsSavedChoice = true;
+                });
+        String name = choice.workload().name();
+        form.choose(
+                choice,
+                saved.stream().anyMatch(one -> one.name().equals(name))
+                        ? choice.target().text()
+                        : name);
+        connect();
     }
 
     /** Opens the dialog for a new connection. */
@@ -150,6 +189,7 @@ public final class ConnectViewModel {
     public void cancel() {
         storedSecrets.cancel();
         connectionTest.cancel();
+        kubernetes.close();
         busy.set(false);
         open.set(false);
         form.clearSecrets();
@@ -234,6 +274,9 @@ public final class ConnectViewModel {
      * @throws IllegalArgumentException with a message for the user, if a value is missing or cannot be parsed
      */
     public ConnectionSettings settings() {
+        if (!kubernetes.context().get().isEmpty() && !form.usesKubernetes()) {
+            throw new IllegalArgumentException(texts.get("problem.workload"));
+        }
         return form.settings(title -> isRenamed(title)
                 && connections.saved().stream().anyMatch(other -> other.name().equals(title)));
     }
@@ -245,6 +288,8 @@ public final class ConnectViewModel {
         unfolded.set(!settings.name().isEmpty());
         busy.set(false);
         form.fill(settings);
+        showsSavedChoice = false;
+        kubernetes.open(settings.kubernetes());
         lines.set(List.of());
         creating.set(false);
         foundEmptyServers.set(false);
@@ -276,6 +321,10 @@ public final class ConnectViewModel {
     /** The report of the last test, or the validation error of the form. */
     public ReadOnlyObjectProperty<List<Line>> lines() {
         return lines.getReadOnlyProperty();
+    }
+
+    public KubernetesViewModel kubernetes() {
+        return kubernetes;
     }
 
     public ConnectForm form() {

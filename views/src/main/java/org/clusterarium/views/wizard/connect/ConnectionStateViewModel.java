@@ -113,6 +113,10 @@ public final class ConnectionStateViewModel {
         facts.put(
                 texts.get("field.seeds"),
                 settings.seeds().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
+        settings.kubernetes().ifPresent(target -> {
+            facts.put(texts.get("field.context"), target.context());
+            facts.put(texts.get("field.namespace"), target.namespace());
+        });
         facts.put(texts.get("field.user"), user);
         facts.put(texts.get("state.encryption"), texts.get(settings.tls().enabled() ? "state.tls" : "state.noTls"));
         if (settings.ssh().enabled()) {
@@ -138,6 +142,7 @@ public final class ConnectionStateViewModel {
                 lacks.add(texts.get("missing." + purpose.name(), commands));
             }
         }
+        connection.missingInKubernetes().forEach(right -> lacks.add(texts.get("missing.kubernetes", right.text())));
         if (!connection.permissionsKnown()) {
             lacks.add(texts.get("missing.unknown"));
         }

@@ -44,6 +44,7 @@ public final class MaintenanceViewModel extends WizardRequest {
     private final MultiChoice<HostOption> hosts = new MultiChoice<>(HostOption::name, this::changed);
     private final BooleanProperty failBack = new SimpleBooleanProperty(true);
     private final BooleanProperty byZone = new SimpleBooleanProperty();
+    private final BooleanProperty evictsPods = new SimpleBooleanProperty();
     private final BooleanProperty hasZones = new SimpleBooleanProperty();
     private final ObjectProperty<Purpose> purpose = new SimpleObjectProperty<>(Purpose.HOST);
     private final StringProperty version = new SimpleStringProperty("");
@@ -71,6 +72,7 @@ public final class MaintenanceViewModel extends WizardRequest {
                             before.masters() + (node.isMaster() ? 1 : 0),
                             before.replicas() + (node.isMaster() ? 0 : 1)));
         }
+        evictsPods.set(!surveyed.picture().pods().byAddress().isEmpty());
         FailureDomains domains = surveyed.picture().domains();
         hasZones.set(domains.spansZones(surveyed.picture().topology()));
         hosts.offer(known.values().stream()
@@ -137,6 +139,11 @@ public final class MaintenanceViewModel extends WizardRequest {
     /** Whether the chosen hosts of each zone are handed over together. */
     public BooleanProperty byZone() {
         return byZone;
+    }
+
+    /** Whether the plan restarts the servers itself, because they run on Kubernetes. */
+    public ObservableValue<Boolean> evictsPods() {
+        return evictsPods;
     }
 
     /** Whether {@link #byZone} applies. */

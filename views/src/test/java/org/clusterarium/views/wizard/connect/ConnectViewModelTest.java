@@ -26,6 +26,7 @@ import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.kubernetes.Kubeconfig;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
@@ -314,6 +315,12 @@ class ConnectViewModelTest {
         private ConnectReport answer = report(Optional.empty());
 
         private String busy = "none";
+        Optional<Kubeconfig> kubeconfig = Optional.empty();
+
+        @Override
+        public Optional<Kubeconfig> kubeconfig() {
+            return kubeconfig;
+        }
 
         @Override
         public boolean isBusy(String name) {

@@ -98,6 +98,10 @@ final class WatchedDeployment {
     Optional<DeploymentStatus> evaluate(Function<String, AlarmSuppression> suppressions) {
         long clockMicros = deployment.nowMicros();
         noticeSleep(clockMicros);
+        deployment
+                .remote()
+                .flatMap(RemoteConnection::podAccess)
+                .ifPresent(access -> tracker.notePods(access.pods(), access.disrupted(), clockMicros));
         DeploymentSnapshot now = deployment.timeline().snapshotAt(clockMicros);
         if (now == DeploymentSnapshot.EMPTY) {
             return Optional.empty();

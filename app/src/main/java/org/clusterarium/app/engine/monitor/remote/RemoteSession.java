@@ -42,6 +42,7 @@ import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.kubernetes.KubeRight;
 import org.clusterarium.model.kubernetes.Pod;
+import org.clusterarium.model.kubernetes.PodAccess;
 import org.clusterarium.model.kubernetes.Workload;
 import org.clusterarium.model.observe.GossipRecorder;
 import org.clusterarium.model.observe.Surroundings;
@@ -172,13 +173,8 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     }
 
     @Override
-    public List<Pod> pods() {
-        return gateway.kubernetes().map(KubeDeployment::pods).orElse(List.of());
-    }
-
-    @Override
-    public Optional<Pod> podAt(NodeAddress address) {
-        return gateway.kubernetes().flatMap(pods -> pods.podAt(routes().reachable(address)));
+    public Optional<PodAccess> podAccess() {
+        return gateway.podAccess();
     }
 
     @Override

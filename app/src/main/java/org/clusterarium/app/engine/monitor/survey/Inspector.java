@@ -43,6 +43,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.OldNames;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.kubernetes.PodMap;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
@@ -191,10 +192,18 @@ public final class Inspector {
         return new ClusterSurvey(
                         time.nowMicros(),
                         new ClusterObservation(views, domains, facts, epochs, configuration),
-                        new ClusterPicture(given.named(merged), domains, facts, figures(merged, details)),
+                        new ClusterPicture(given.named(merged), domains, facts, figures(merged, details))
+                                .with(pods(merged)),
                         counted.withCopies(new CopiedSlots(queries, answers, counted).find()),
                         troublesOfMembers(answers, merged))
                 .with(sentinels.isEmpty() ? sentinels : sentinels.with(promotionChecks(answers, facts)));
+    }
+
+    private PodMap pods(ClusterTopology merged) {
+        Stream<NodeAddress> addresses = Stream.concat(
+                merged.nodes().stream().map(ClusterNode::address),
+                sentinels.all().stream().map(SentinelReports.SentinelReport::address));
+        return gateway.podAccess().map(access -> PodMap.of(access, addresses)).orElse(PodMap.NONE);
     }
 
     /** Returns the connection errors, without those of replicas that only their master can reach. These are not dead: see {@link org.clusterarium.model.observe.ProviderReplicas}. */

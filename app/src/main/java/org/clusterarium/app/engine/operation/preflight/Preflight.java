@@ -22,6 +22,7 @@ import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.SlotCheck;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.kubernetes.PodAccess;
 import org.clusterarium.model.operation.Agreement;
 import org.clusterarium.model.operation.MoveMethod;
 import org.clusterarium.model.parse.InfoReply;
@@ -35,6 +36,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.PodObstacle;
 import org.clusterarium.model.plan.Premises;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -167,8 +169,26 @@ public final class Preflight {
         }
     }
 
+    /** Without this right, the failovers before an eviction would be in vain. If Kubernetes does not tell, the eviction itself will. */
+    private static void requireRightToEvict(ClusterGateway gateway, PlanStep.Evict step) {
+        PodAccess access =
+                gateway.podAccess().orElseThrow(() -> new RefusedException(PodObstacle.NOT_ON_KUBERNETES, step.pod()));
+        if (!access.mayEvict(step.pod())
+                .exceptionally(_ -> true)
+                .toCompletableFuture()
+                .join()) {
+            throw new RefusedException(
+                    PodObstacle.NO_RIGHT_TO_EVICT, step.pod(), access.target().namespace());
+        }
+    }
+
     private static void requireAccess(StepContext context) {
         requireSameBus(context);
+        for (PlanStep step : context.plan().steps()) {
+            if (step instanceof PlanStep.Evict evict) {
+                requireRightToEvict(context.servers().gateway(), evict);
+            }
+        }
         Rights.require(context, context.plan().steps());
         if (context.plan().kind() != PlanKind.UNDO) {
             new LoginGuard(context.gateway(), context.plan(), context.now()).require();

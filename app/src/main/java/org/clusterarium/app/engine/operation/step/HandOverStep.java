@@ -1,7 +1,6 @@
 package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
@@ -20,16 +19,8 @@ record HandOverStep(PlanStep.HandOver step) implements Step {
 
     @Override
     public void run(StepIo io) {
-        // keep the notes from before an interruption: a server may have been restarted since
-        List<Noted> known = new ArrayList<>(io.context().notes());
-        List<NodeId> unknown = step.nodes().stream()
-                .filter(node -> known.stream().noneMatch(note -> note.node().equals(node)))
-                .toList();
         new PlannedRoles(io).requireNoMaster(step.nodes());
-        List<List<NodeReply>> replies = ServerNotes.ask(io, unknown, ServerNotes.QUESTIONS);
-        for (int i = 0; i < unknown.size(); i++) {
-            ServerNotes.read(unknown.get(i), false, replies.get(i)).ifPresent(server -> note(io, server, known));
-        }
+        List<Noted> known = ServerNotes.beforeRestart(io, step.nodes());
         List<NodeId> withData = step.nodes().stream()
                 .filter(new RestartCheck(known, "")::keepsData)
                 .toList();

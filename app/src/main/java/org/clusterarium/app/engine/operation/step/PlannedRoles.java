@@ -68,6 +68,15 @@ final class PlannedRoles {
         }
     }
 
+    /** Whether the shard of this server has keys to serve, and no other server that answers as its master. */
+    boolean isLastResort(NodeId node) {
+        ClusterTopology before = context.before();
+        return before.node(firstMaster(node)).filter(before::isServing).isPresent()
+                && othersOfShard(node).stream()
+                        .flatMap(other -> ask(other, List.of(StepIo.INFO)).getFirst().text().stream())
+                        .noneMatch(info -> NodeInfo.parse(info).master());
+    }
+
     private Optional<ServerState> stateOf(NodeId node) {
         return Optional.of(node)
                 .filter(context.routes()::knows)
@@ -159,7 +168,7 @@ final class PlannedRoles {
     private List<NodeId> handedOverWith(NodeId node) {
         return context.plan().steps().stream()
                 .flatMap(step ->
-                        step instanceof PlanStep.HandOver work && work.nodes().contains(node)
+                        step instanceof PlanStep.Restart work && work.nodes().contains(node)
                                 ? work.nodes().stream()
                                 : Stream.empty())
                 .toList();

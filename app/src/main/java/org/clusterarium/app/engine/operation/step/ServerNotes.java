@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,22 @@ final class ServerNotes {
                     nodeInfo.keys(),
                     RestartCheck.text(settings));
         });
+    }
+
+    /** Notes the servers that are about to restart, and returns all notes. It keeps those from before an interruption: a server may have restarted since. */
+    static List<Noted> beforeRestart(StepIo io, List<NodeId> nodes) {
+        List<Noted> known = new ArrayList<>(io.context().notes());
+        List<NodeId> unknown = nodes.stream()
+                .filter(node -> known.stream().noneMatch(note -> note.node().equals(node)))
+                .toList();
+        List<List<NodeReply>> replies = ask(io, unknown, QUESTIONS);
+        for (int i = 0; i < unknown.size(); i++) {
+            read(unknown.get(i), false, replies.get(i)).ifPresent(server -> {
+                known.add(server);
+                io.journal(server);
+            });
+        }
+        return known;
     }
 
     /** Whether the server is still reading its keys. */

@@ -35,6 +35,7 @@ public interface Step {
             case PlanStep.ReloadCertificate step -> new ReloadCertificateStep(step);
             case PlanStep.Shutdown step -> new ShutdownStep(step);
             case PlanStep.HandOver step -> new HandOverStep(step);
+            case PlanStep.Evict step -> new EvictStep(context, step);
             case PlanStep.VerifyRestart step -> new VerifyRestartStep(context, step);
             case PlanStep.AwaitReturn step -> new AwaitReturnStep(context, step);
             case PlanStep.ImportKeys step -> new ImportStep(context, step);

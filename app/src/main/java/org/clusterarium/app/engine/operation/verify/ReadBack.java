@@ -108,7 +108,7 @@ public final class ReadBack {
                     PlanStep.AwaitReturn _,
                     PlanStep.VerifyRestart _,
                     PlanStep.AwaitClients _,
-                    PlanStep.HandOver _ -> ROLES;
+                    PlanStep.Restart _ -> ROLES;
             // these two steps read back by themselves, with what only they know
             case PlanStep.ChangePassword _ -> Verification.passed(CheckResult.CHECKED_PASSWORDS);
             case PlanStep.ReloadCertificate _ -> Verification.passed(CheckResult.CHECKED_CERTIFICATES);
