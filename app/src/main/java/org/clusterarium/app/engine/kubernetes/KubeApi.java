@@ -123,7 +123,7 @@ public final class KubeApi {
     }
 
     /** The text is in no message, because it can be a Secret. */
-    private static JsonNode parse(String text) {
+    static JsonNode parse(String text) {
         try {
             return JsonMapper.shared().readTree(text);
         } catch (JacksonException noJson) {

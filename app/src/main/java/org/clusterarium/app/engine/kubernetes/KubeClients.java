@@ -1,11 +1,14 @@
 package org.clusterarium.app.engine.kubernetes;
 
+import io.fabric8.kubernetes.api.model.ExecConfig;
+import io.fabric8.kubernetes.api.model.NamedAuthInfo;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.io.File;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One client of fabric8 for each context. All connections share it, because a login can run a credential plugin that takes seconds. */
 final class KubeClients {
-    /** A client whose login is refused is made anew after this time: a plugin may give a new certificate. */
+    /** A client whose login has failed is made anew after this time, and no sooner: its plugin may open a browser. */
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final Map<List<Object>, Slot> CLIENTS = new ConcurrentHashMap<>();
@@ -36,6 +39,7 @@ final class KubeClients {
     /** The client of one context, which is made when it is first needed, and again when a file has changed. */
     static final class Slot {
         private @Nullable Client client;
+        private @Nullable TroubleException failure;
         private List<Long> stamps = List.of();
         private long madeNanos;
 
@@ -43,11 +47,21 @@ final class KubeClients {
             List<Long> now = kubeconfig.files().stream()
                     .flatMap(file -> Stream.of(file.lastModified(), file.length()))
                     .toList();
-            if (client == null || !now.equals(stamps)) {
+            if (failure != null && now.equals(stamps) && System.nanoTime() - madeNanos < REFUSED_NANOS) {
+                throw failure;
+            } else if (client == null || !now.equals(stamps)) {
                 kubeconfig.context(context);
-                client = connect(kubeconfig.files(), context, kubeconfig.variables());
                 stamps = now;
-                madeNanos = System.nanoTime();
+                client = null;
+                try {
+                    client = connect(kubeconfig.files(), context, kubeconfig.variables());
+                    failure = null;
+                } catch (TroubleException unusable) {
+                    failure = unusable;
+                    throw unusable;
+                } finally {
+                    madeNanos = System.nanoTime();
+                }
             }
             return client;
         }
@@ -125,19 +139,34 @@ final class KubeClients {
             setHttpsProxy(variable("HTTPS_PROXY").orElse(null));
             setNoProxy((variable("NO_PROXY").map(hosts -> hosts + ",").orElse("") + "localhost,127.0.0.1")
                     .split("\\s*,\\s*"));
-            KubeConfigUtils.merge(
-                    this,
-                    context,
-                    files.stream()
-                            .map(KubeConfigUtils::parseConfig)
-                            .toArray(io.fabric8.kubernetes.api.model.Config[]::new));
+            var parsed = files.stream()
+                    .map(KubeConfigUtils::parseConfig)
+                    .toArray(io.fabric8.kubernetes.api.model.Config[]::new);
+            Map<String, Runnable> plugins = new HashMap<>();
+            Stream.of(parsed)
+                    .flatMap(file -> file.getUsers().stream())
+                    .filter(user -> user.getUser() != null)
+                    .forEach(user -> plugins.putIfAbsent(user.getName(), takePlugin(user)));
+            KubeConfigUtils.merge(this, context, parsed);
             if (getCurrentContext() == null
                     || !context.equals(getCurrentContext().getName())
                     || Objects.equals(unset, getMasterUrl())) {
                 throw new IllegalArgumentException("it names no cluster");
             }
+            plugins.getOrDefault(getCurrentContext().getContext().getUser(), () -> {})
+                    .run();
             // callers try again by themselves, and a refused eviction is an answer
             setRequestRetryBackoffLimit(0);
+        }
+
+        /** Hides the user's {@link CredentialPlugin} from the library, and returns the login with it. */
+        private Runnable takePlugin(NamedAuthInfo user) {
+            ExecConfig plugin = user.getUser().getExec();
+            user.getUser().setExec(null);
+            return plugin == null
+                    ? () -> {}
+                    : () -> CredentialPlugin.logIn(
+                            plugin, KubeConfigUtils.getFileWithNamedAuthInfo(getCurrentContext()), this);
         }
 
         private Optional<String> variable(String name) {

@@ -60,14 +60,14 @@ final class ImitatedApi implements AutoCloseable {
         });
     }
 
-    /** Writes a kubeconfig with the context {@code test}. */
-    Path kubeconfig(Path folder) throws IOException {
+    /** Writes a kubeconfig with the context {@code test}. Only the token {@code sesame} is accepted. */
+    Path kubeconfig(Path folder, String user) throws IOException {
         return Files.writeString(folder.resolve("kubeconfig"), """
                 current-context: test
                 clusters: [{name: test, cluster: {server: 'http://127.0.0.1:%d'}}]
-                users: [{name: test, user: {token: token}}]
+                users: [{name: test, user: %s}]
                 contexts: [{name: test, context: {cluster: test, user: test, namespace: shop}}]
-                """.formatted(listener.getLocalPort()));
+                """.formatted(listener.getLocalPort(), user));
     }
 
     /** Adds or replaces a pod. Its forwards lead to the server, whatever its IP address is. */
@@ -93,10 +93,15 @@ final class ImitatedApi implements AutoCloseable {
             }
             String path = head.toString().split(" ", -1)[1];
             requests.add(path);
-            int status = refusals.keySet().stream().filter(path::contains).findFirst().map(refusals::get).orElse(200);
+            int status = refusals.keySet().stream()
+                    .filter(path::contains)
+                    .findFirst()
+                    .map(refusals::get)
+                    .orElse(head.indexOf("Bearer sesame") < 0 ? 401 : 200);
             if (status != 200 || !path.contains("?")) {
                 byte[] body = (status == 200 ? answer(path) : "{}").getBytes(UTF_8);
-                out.writeBytes("HTTP/1.1 " + status + " X\r\nConnection: close\r\nContent-Length: " + body.length + "\r\n\r\n");
+                out.writeBytes("HTTP/1.1 " + status + " X\r\nConnection: close\r\nContent-Length: " + body.length
+                        + "\r\n\r\n");
                 out.write(body);
                 out.flush();
             } else if (path.contains("watch=")) {
@@ -116,15 +121,24 @@ final class ImitatedApi implements AutoCloseable {
     private String answer(String path) {
         String name = path.substring(path.lastIndexOf('/') + 1);
         return switch (name) {
-            case "pods" -> pods.values().stream().map(Member::json).collect(Collectors.joining(",", "{\"items\": [", "]}"));
-            case "login" -> secret.entrySet().stream()
-                    .map(one -> "\"%s\": \"%s\"".formatted(one.getKey(), Base64.getEncoder().encodeToString(one.getValue().getBytes(UTF_8))))
-                    .collect(Collectors.joining(",", "{\"data\": {", "}}"));
-            default -> "{\"metadata\": {\"name\": \"%s\", \"labels\": {\"%s\": \"zone-of-%1$s\"}}}".formatted(name, PodJson.ZONE);
+            case "pods" ->
+                pods.values().stream().map(Member::json).collect(Collectors.joining(",", "{\"items\": [", "]}"));
+            case "login" ->
+                secret.entrySet().stream()
+                        .map(one -> "\"%s\": \"%s\""
+                                .formatted(
+                                        one.getKey(),
+                                        Base64.getEncoder()
+                                                .encodeToString(one.getValue().getBytes(UTF_8))))
+                        .collect(Collectors.joining(",", "{\"data\": {", "}}"));
+            default ->
+                "{\"metadata\": {\"name\": \"%s\", \"labels\": {\"%s\": \"zone-of-%1$s\"}}}"
+                        .formatted(name, PodJson.ZONE);
         };
     }
 
-    private static void upgrade(String head, DataOutputStream out, String more) throws IOException, NoSuchAlgorithmException {
+    private static void upgrade(String head, DataOutputStream out, String more)
+            throws IOException, NoSuchAlgorithmException {
         String key = head.replaceFirst("(?is).*Sec-WebSocket-Key: (\\S+).*", "$1");
         byte[] digest = MessageDigest.getInstance("SHA-1").digest((key + ACCEPT_SUFFIX).getBytes(UTF_8));
         out.writeBytes("HTTP/1.1 101 X\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: "
@@ -183,6 +197,7 @@ final class ImitatedApi implements AutoCloseable {
 
     /** Breaks all forwards and watches. */
     void hangUp() throws IOException {
+        watches.clear();
         for (Closeable client : open) {
             client.close();
         }

@@ -84,9 +84,10 @@ class PodRulesTest {
         Map.of(
                         "image: 'quay.io/ot/redis:v7'", 6379,
                         "image: own, command: [valkey-server, --port, '0', --tls-port, '6380']", 6380,
-                        "image: valkey, ports: [{name: cluster-bus, containerPort: 17000}, {containerPort: 7000}]", 7000)
-                .forEach((container, port) -> assertThat(
-                                only("containers: [{name: x, " + container + "}]").servers())
+                        "image: valkey, ports: [{name: cluster-bus, containerPort: 17000}, {containerPort: 7000}]",
+                                7000)
+                .forEach((container, port) -> assertThat(only("containers: [{name: x, " + container + "}]")
+                                .servers())
                         .containsExactly(at("10.0.0.1", port)));
     }
 
