@@ -84,6 +84,7 @@ class ArchitectureTest {
                         ROOT + "simulator.workload.."),
                 PackageRules.onlyUsedIn("javafx..", ROOT + "views..", ROOT + "app..", ROOT + "screenshots.."),
                 PackageRules.onlyUsedIn("com.fasterxml..", ROOT + "app.."),
+                PackageRules.onlyUsedIn("io.fabric8..", ROOT + "app.engine.kubernetes.."),
                 PackageRules.onlyUsedIn("org.luaj..", ROOT + "embeddednode.lua.."),
                 PackageRules.namedOnlyIn(
                         Shape.class,

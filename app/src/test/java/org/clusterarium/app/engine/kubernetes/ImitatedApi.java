@@ -79,7 +79,13 @@ final class ImitatedApi implements AutoCloseable {
                  "status": {"podIP": "%2$s", "conditions": [{"type": "Ready", "status": "True"}]}}""".formatted(name, ip, node, volume, server.port());
         pods.put(name, new Member(json, server));
         for (DataOutputStream watch : watches) {
-            frame(watch, 1, "{\"type\": \"MODIFIED\", \"object\": " + json + "}");
+            report(watch);
+        }
+    }
+
+    private synchronized void report(DataOutputStream watch) throws IOException {
+        for (Member pod : pods.values()) {
+            frame(watch, 1, "{\"type\": \"MODIFIED\", \"object\": " + pod.json() + "}");
         }
     }
 
@@ -107,6 +113,7 @@ final class ImitatedApi implements AutoCloseable {
             } else if (path.contains("watch=")) {
                 upgrade(head.toString(), out, "");
                 watches.add(out);
+                report(out);
                 in.read();
                 watches.remove(out);
             } else {

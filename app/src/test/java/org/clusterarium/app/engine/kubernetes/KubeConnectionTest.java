@@ -166,7 +166,7 @@ class KubeConnectionTest {
             assertThat(run("cluster info --context test")).contains("With --read-secrets");
             assertThat(run("cluster info --context test --read-secrets")).endsWith("exit 0");
             try (RemoteSession session = watch(settings(true))) {
-                Await.until("the server answers", 10, () -> answers(session, "127.0.1.1"));
+                Await.until("the server answers", () -> answers(session, "127.0.1.1"));
             }
         }
     }
@@ -215,7 +215,7 @@ class KubeConnectionTest {
         try (RedisProcess server = RedisProcess.start()) {
             api.put("orders-0", "127.0.1.1", "one", server.address());
             try (RemoteSession session = watch(settings(false))) {
-                Await.until("the server answers", 10, () -> answers(session, "127.0.1.1"));
+                Await.until("the server answers", () -> answers(session, "127.0.1.1"));
                 assertThat(session.latest().topology().nodes())
                         .map(ClusterNode::hostname)
                         .containsExactly("orders-0");
@@ -234,13 +234,21 @@ class KubeConnectionTest {
                 assertThat(session.latest().stretches())
                         .noneMatch(stretch -> stretch.service() instanceof Service.Refused);
 
+                server.kill();
+                server.startAgain();
                 api.put("orders-0", "127.0.1.2", "two", server.address());
                 api.refusals.clear();
-                Await.until("the new pod answers", 10, () -> answers(session, "127.0.1.2"));
+                Await.until(
+                        "the new pod has taken its place",
+                        60,
+                        () -> answers(session, "127.0.1.2")
+                                && session.latest().topology().nodes().size() == 1
+                                && kinds(session).isEmpty(),
+                        () -> session.latest().topology() + " " + session.troubles() + session.pods());
                 assertThat(followed.get().host()).isEqualTo("127.0.1.2");
 
                 server.kill();
-                Await.until("the pod refuses", 10, () -> kinds(session).contains(TroubleKind.REFUSED));
+                Await.until("the pod refuses", () -> kinds(session).contains(TroubleKind.REFUSED));
             }
         }
     }

@@ -28,6 +28,7 @@ import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.ProviderReplicas;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -59,6 +60,10 @@ final class RemoteAssembler {
     /** The addresses that pods have had. */
     private final Set<NodeAddress> formerSeeds = ConcurrentHashMap.newKeySet();
 
+    /** The former addresses of pods that are back at another one, and that nobody lists any more. */
+    private volatile List<NodeAddress> replacedPods = List.of();
+
+    private final Predicate<NodeAddress> hasMoved;
     private final Set<NodeId> members = new HashSet<>();
     private volatile AddressMap known;
     private final TlsSettings tls;
@@ -73,6 +78,9 @@ final class RemoteAssembler {
         this.replication = new ReplicationAssembler(new HostResolver(time)::resolve);
         this.providerReplicas = new ProviderReplicas(gateway.forPolling());
         this.isBalanced = gateway::isBalanced;
+        this.hasMoved = address -> gateway.kubernetes()
+                .filter(pods -> !pods.currentAddress(address).equals(address))
+                .isPresent();
         this.troubles = troubles;
         this.tls = settings.tls();
         this.seeds = settings.known().stream()
@@ -165,6 +173,10 @@ final class RemoteAssembler {
         List<NodeObservation> own =
                 withoutLoneNodes(MemberViews.withoutStrangers(removed.filter(answers), seeds, members));
         forgotten.update(own, sentinels);
+        replacedPods = formerSeeds.stream()
+                .filter(hasMoved)
+                .filter(address -> !isListed(address, own, sentinels))
+                .toList();
         unwatched.update(
                 sentinels, server -> typedSeeds.contains(known.reachable(server).withoutBus()));
         replication.confirm(sentinels.servers());
@@ -172,6 +184,15 @@ final class RemoteAssembler {
         List<NodeObservation> seen = replication.assembleWithout(own, nonMembers());
         learnRoutesFrom(seen);
         return NodeObservation.inGroups(seen, sentinels);
+    }
+
+    private static boolean isListed(NodeAddress address, List<NodeObservation> answers, SentinelReports sentinels) {
+        return Stream.concat(
+                        sentinels.servers().stream(),
+                        answers.stream()
+                                .flatMap(answer -> answer.view().nodes().stream())
+                                .map(ClusterNode::address))
+                .anyMatch(listed -> listed.withoutBus().equals(address));
     }
 
     private List<NodeObservation> withoutLoneNodes(List<NodeObservation> answers) {
@@ -201,7 +222,7 @@ final class RemoteAssembler {
     }
 
     private List<NodeAddress> nonMembers() {
-        return Stream.of(providerReplicas.all(), forgotten.all(), unwatched.all())
+        return Stream.of(providerReplicas.all(), forgotten.all(), unwatched.all(), replacedPods)
                 .<NodeAddress>flatMap(Collection::stream)
                 .toList();
     }
