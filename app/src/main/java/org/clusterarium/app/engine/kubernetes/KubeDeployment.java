@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.clusterarium.app.engine.kubernetes.PodAddresses.Place;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.FailureDomains;
@@ -49,6 +50,7 @@ public final class KubeDeployment implements AutoCloseable {
     /** The pod that each address has led to last, the oldest first. Servers go on listing the address of a pod that is gone. */
     private final SequencedMap<NodeAddress, Pod> seen = new LinkedHashMap<>();
 
+    private final Map<PodForward, Pod> forwards = new ConcurrentHashMap<>();
     private final Set<Place> refusing = ConcurrentHashMap.newKeySet();
     private final Object servicesLock = new Object();
     private JsonNode services = MissingNode.getInstance();
@@ -60,6 +62,7 @@ public final class KubeDeployment implements AutoCloseable {
         this.secrets = new AgreedSecrets(api, target);
         this.watch = new PodWatch(api, target, pod -> {
             pod.containers().forEach(container -> remember(pod.address(container), pod));
+            endStaleForwards();
             listeners.forEach(listener -> listener.accept(pod));
         });
     }
@@ -175,8 +178,11 @@ public final class KubeDeployment implements AutoCloseable {
                     e instanceof KubeApi.StatusException status && status.code() == HttpURLConnection.HTTP_NOT_FOUND;
             throw isGone ? new TroubleException(TroubleKind.NO_POD, "") : KubeApi.trouble(e);
         }
+        forwards.put(forward, pod);
+        endStaleForwards();
         boolean isDoubtful = refusing.remove(place) || !pod.status().isReady() || !pod.serves(place.port());
         CompletableFuture<Boolean> refusal = forward.refusal().thenApply(isRefused -> {
+            forwards.remove(forward);
             if (isRefused) {
                 refusing.add(place);
             }
@@ -189,6 +195,16 @@ public final class KubeDeployment implements AutoCloseable {
             throw new TroubleException(TroubleKind.REFUSED, "connection refused");
         }
         return forward;
+    }
+
+    /** A forward names only the pod. One that was opened before its replacement was known would show the new server at the old address. */
+    private void endStaleForwards() {
+        Map<String, String> uids = pods().stream().collect(Collectors.toMap(Pod::name, Pod::uid));
+        forwards.forEach((forward, meant) -> {
+            if (!uids.getOrDefault(meant.name(), meant.uid()).equals(meant.uid())) {
+                forward.close();
+            }
+        });
     }
 
     private Place locate(NodeAddress address) throws TroubleException {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.AuditLog;
@@ -31,6 +32,7 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
+import org.clusterarium.model.deployment.FailureDomains;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble;
@@ -128,24 +130,13 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             }
             gateway.timeout(options.limits().commandTimeout());
             gateway.routes(survey.routes());
-            List<NodeObservation> answers = survey.answers();
-
-            warnOfGuessedAddresses(survey.guessed());
-            warnOfUnencryptedPassword(settings, secrets, answers);
-            warnOfUnprovenServers(gateway, answers);
-            gateway.kubernetes().ifPresent(this::warnOfMissingRights);
+            warnOf(settings, gateway, secrets, survey);
             // clients are redirected to the announced addresses, so those should answer too
             List<NodeAddress> expected = Stream.concat(seeds.stream(), survey.unvisited(settings.addressMap()).stream())
                     .toList();
             List<Trouble> missed = survey.missed(troubles.now(), expected);
-            return new Session(
-                    gateway,
-                    secrets,
-                    answers,
-                    missed,
-                    troubles::now,
-                    sentinels,
-                    () -> gateway.domains(settings.domains(), gateway.routes()));
+            Supplier<FailureDomains> domains = () -> gateway.domains(settings.domains(), gateway.routes());
+            return new Session(gateway, secrets, survey.answers(), missed, troubles::now, sentinels, domains);
         } catch (IOException | RuntimeException e) {
             gateway.close();
             throw e;
@@ -238,6 +229,14 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
                 settings.addressMap(),
                 tunnel,
                 new Listeners(List.of(listeners)));
+    }
+
+    private void warnOf(
+            ConnectionSettings settings, ServerGateway gateway, SecretSupplier secrets, MappedSurvey survey) {
+        warnOfGuessedAddresses(survey.guessed());
+        warnOfUnencryptedPassword(settings, secrets, survey.answers());
+        warnOfUnprovenServers(gateway, survey.answers());
+        gateway.kubernetes().ifPresent(this::warnOfMissingRights);
     }
 
     private void warnOfUnencryptedPassword(
