@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
 import org.clusterarium.app.engine.connect.ExchangeListener.Exchange;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
@@ -195,6 +196,11 @@ public final class ServerGateway implements SessionGateway {
     @Override
     public OwnCommands ownCommands(NodeAddress node) {
         return defaultView.ownCommands(node);
+    }
+
+    @Override
+    public Supplier<NodeAddress> follow(NodeAddress node) {
+        return defaultView.follow(node);
     }
 
     @Override

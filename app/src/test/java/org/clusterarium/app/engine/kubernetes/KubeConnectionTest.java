@@ -244,7 +244,7 @@ class KubeConnectionTest {
                         () -> answers(session, "127.0.1.2")
                                 && session.latest().topology().nodes().size() == 1
                                 && kinds(session).isEmpty(),
-                        () -> session.latest().topology() + " " + session.troubles() + session.pods());
+                        () -> session.latest().topology() + " " + session.troubles());
                 assertThat(followed.get().host()).isEqualTo("127.0.1.2");
 
                 server.kill();
