@@ -11,12 +11,47 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
+import org.clusterarium.model.preview.KubernetesRisk;
+import org.clusterarium.model.preview.OperatorHabit;
+import org.clusterarium.model.preview.Risk;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.page.CopyableText;
 import org.clusterarium.views.theme.Theme;
+import org.clusterarium.views.words.PlanWords;
 import org.junit.jupiter.api.Test;
 
 class PlanPreviewViewTest {
+    @Test
+    void theCommandThatPausesAnOperatorCanBeCopied() {
+        String text = new PlanWords(Locale.ENGLISH, NodeId::shortForm)
+                .risk(
+                        new KubernetesRisk.OperatorUndoes(
+                                "valkey-operator",
+                                OperatorHabit.EVENS_SLOTS,
+                                "kubectl --context prod --namespace shop annotate --overwrite valkeyclusters.valkey.io/orders valkey.io/pause-reconciliation=true"));
+        PlanStory story = new PlanStory(
+                List.of(),
+                List.of(),
+                0,
+                List.of(),
+                List.of(new PlanStory.Warning(Risk.Level.MEDIUM, "Caution", text, true)),
+                List.of(),
+                "",
+                true,
+                Map.of());
+        PlanPreviewView view = FxStage.onFx(() -> new PlanPreviewView(Locale.ENGLISH));
+        FxStage.onFx(() -> view.show(story));
+        Stage stage = FxStage.show(view, Theme.DARK, 320, 300);
+        FxStage.settle(stage, () -> {});
+        FxStage.picture(stage, "plan-operator");
+
+        assertThat(FxStage.onFx(() -> ((CopyableText) view.lookup(".copyable")).getText()))
+                .isEqualTo(text);
+        FxStage.onFx(stage::close);
+    }
+
     private static final int WIDTH = 280;
 
     @Test

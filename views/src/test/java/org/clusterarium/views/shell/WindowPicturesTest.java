@@ -6,8 +6,12 @@ import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
+import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.SamplePods;
+import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -208,6 +212,22 @@ class WindowPicturesTest {
                 window -> {},
                 "show.slotmap",
                 "show.whatif");
+    }
+
+    @Test
+    void theChaosPanelOnKubernetes() {
+        SampleRemote shop = new SampleRemote(ConnectionLabel.NONE);
+        shop.offering(new SamplePods(shop.timeline().snapshotAt(shop.nowMicros()).topology().nodes().stream()
+                .map(ClusterNode::address)
+                .toList()));
+        picture(
+                new Size(1280, 720),
+                "window-pods",
+                Theme.LIGHT,
+                Locale.ENGLISH,
+                SampleDeployment.PROMOTION,
+                window -> window.watch(shop),
+                "show.pods");
     }
 
     private record Size(double width, double height) {}
