@@ -57,7 +57,7 @@ public final class Program {
     }
 
     /** Runs it to its end. */
-    Outcome run(String... arguments) {
+    public Outcome run(String... arguments) {
         try (Run run = start(arguments)) {
             return run.end();
         }
@@ -67,7 +67,17 @@ public final class Program {
         return start(command(arguments));
     }
 
-    /** The same at a terminal of its own, where it asks before it begins. */
+    /** Runs the program as the installers contain it, with its own Java runtime. */
+    public Outcome runInstalled(String... arguments) {
+        Path launcher = Repository.root().resolve("installer/target/packages/clusterarium/bin/clusterarium");
+        Tools.needThat(Files.isExecutable(launcher), "there is no package: run mvn -Pinstaller package first");
+        try (Run run = start(Stream.concat(Stream.of(launcher.toString()), Stream.of(arguments))
+                .toList())) {
+            return run.end();
+        }
+    }
+
+    /** Starts it at a terminal of its own, where it asks before it begins. */
     Run startAtTerminal(String... arguments) {
         Tools.need("script");
         return start(List.of("script", "-qefc", String.join(" ", command(arguments)), "/dev/null"));
@@ -120,7 +130,7 @@ public final class Program {
     }
 
     /** What every run finds in its environment. */
-    Map<String, String> environment() {
+    public Map<String, String> environment() {
         return environment;
     }
 
@@ -198,7 +208,7 @@ public final class Program {
             this.output = output;
         }
 
-        boolean isAlive() {
+        public boolean isAlive() {
             return process.isAlive();
         }
 
@@ -235,7 +245,7 @@ public final class Program {
         }
 
         /** Waits until it has ended. */
-        Outcome end() {
+        public Outcome end() {
             try {
                 assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS))
                         .as("it ends within " + LIMIT_SECONDS + " s: " + output())
@@ -247,7 +257,7 @@ public final class Program {
             }
         }
 
-        String output() {
+        public String output() {
             try {
                 return Files.readString(output);
             } catch (IOException e) {
