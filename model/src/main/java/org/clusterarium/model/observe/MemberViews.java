@@ -190,15 +190,17 @@ public final class MemberViews {
 
     /**
      * Nodes that came back with another IP address, such as containers that were replaced. A node reads its own address from its {@code nodes.conf}, and learns
-     * the new one only when another meets it: until then it announces an address where it cannot be reached.
+     * the new one only when another meets it. Until then it lists itself at the old one, even if the others have learned the new one from its pings.
      */
     private static final class MovedNodes {
         private MovedNodes() {}
 
-        /** Returns a node's view. If it has moved and no other answering node reaches it, its announced address is replaced by the polled one. */
+        /** Returns a node's view. If it has moved, its announced address is replaced by the polled one, unless another node reaches it elsewhere. */
         static ClusterTopology located(NodeObservation answer, List<NodeObservation> answers) {
             ClusterNode self = answer.self().orElse(null);
-            if (self == null || keepsAnnouncedAddress(self, answer) || isReached(self.id(), answers)) {
+            if (self == null
+                    || keepsAnnouncedAddress(self, answer)
+                    || isReachedElsewhere(self.id(), answer.address(), answers)) {
                 return answer.view();
             }
             NodeAddress now = new NodeAddress(
@@ -221,13 +223,16 @@ public final class MemberViews {
                     || NodeAddress.isLoopback(asked) != NodeAddress.isLoopback(announced);
         }
 
-        /** Whether another node reaches this one. Also true if no other node lists it, so that its address is kept. */
-        private static boolean isReached(NodeId node, List<NodeObservation> answers) {
+        /** Whether another node reaches this one at another host than the polled one. Also true if no other node lists it, so that its address is kept. */
+        private static boolean isReachedElsewhere(NodeId node, NodeAddress polled, List<NodeObservation> answers) {
             List<ClusterNode> listed = answers.stream()
                     .filter(other -> !other.id().filter(node::equals).isPresent())
                     .flatMap(other -> other.view().node(node).stream())
                     .toList();
-            return listed.isEmpty() || listed.stream().anyMatch(ClusterNode::isReached);
+            return listed.isEmpty()
+                    || listed.stream()
+                            .anyMatch(seen ->
+                                    seen.isReached() && !seen.address().host().equals(polled.host()));
         }
     }
 
