@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -15,10 +16,10 @@ import org.clusterarium.model.topology.NodeAddress;
 /**
  * Builds MIGRATE commands for one target, sizes their batches and classifies their replies.
  *
- * @param target the address at which the source reaches the target
+ * @param target the address at which the source reaches the target now. It changes if the target's pod is replaced during a move
  * @param login the words {@code AUTH2 user password} or {@code AUTH password}; empty for none
  */
-public record MigrateCommand(NodeAddress target, List<byte[]> login) {
+public record MigrateCommand(Supplier<NodeAddress> target, List<byte[]> login) {
     /** The placeholder reply for keys that were not sent because their target has just stalled the source. The target must respond again first. */
     public static final NodeReply WITHHELD = new NodeReply.Error("WITHHELD the target is silent");
 
@@ -30,6 +31,11 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
 
     private static final int MAX_OTHER_WORDS = 12;
 
+    /** For a target whose address cannot change. */
+    public MigrateCommand(NodeAddress target, List<byte[]> login) {
+        this(() -> target, login);
+    }
+
     /**
      * The command for some keys.
      *
@@ -39,7 +45,8 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
      */
     public NodeCommand of(List<byte[]> keys, int database, int timeoutMillis, List<String> options) {
         List<byte[]> words = new ArrayList<>(keys.size() + MAX_OTHER_WORDS);
-        for (Object word : List.of("MIGRATE", target.host(), target.port(), "", database, timeoutMillis)) {
+        NodeAddress now = target.get();
+        for (Object word : List.of("MIGRATE", now.host(), now.port(), "", database, timeoutMillis)) {
             words.add(word.toString().getBytes(StandardCharsets.UTF_8));
         }
         options.forEach(word -> words.add(word.getBytes(StandardCharsets.UTF_8)));

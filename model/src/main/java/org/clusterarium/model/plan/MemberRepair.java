@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MembershipCheck;
 import org.clusterarium.model.check.ServerState;
@@ -94,6 +95,7 @@ final class MemberRepair {
         if (withStaleAddress.isEmpty()) {
             return;
         }
+        request.observation().views().forEach(this::introduceToMovedMaster);
         NodeId first = views.keySet().iterator().next();
         Set<NodeId> reached = connected(first);
         for (NodeId node : withStaleAddress) {
@@ -104,7 +106,21 @@ final class MemberRepair {
         }
     }
 
-    /** Returns the nodes that gossip can reach from this one. It passes over links in either direction. */
+    /**
+     * A replica must learn the new address from its master. Gossip would correct only its list of nodes, and it would go on replicating from the old address
+     * ({@code cluster.c}, clusterProcessGossipSection and nodeUpdateAddressIfNeeded).
+     */
+    private void introduceToMovedMaster(NodeView view) {
+        view.topology()
+                .node(view.observer())
+                .flatMap(ClusterNode::masterId)
+                .filter(views::containsKey)
+                .flatMap(view.topology()::node)
+                .filter(master -> MembershipCheck.hasStaleAddress(master, view, merged))
+                .ifPresent(master -> introduce(view.observer(), master.id()));
+    }
+
+    /** Returns the nodes that gossip can reach from this one after the introductions so far. It passes over links in either direction. */
     private Set<NodeId> connected(NodeId start) {
         Set<NodeId> all = new TreeSet<>(Set.of(start));
         boolean grows = true;
@@ -112,7 +128,9 @@ final class MemberRepair {
             grows = false;
             for (Map.Entry<NodeId, ClusterTopology> view : views.entrySet()) {
                 List<NodeId> linked = view.getValue().nodes().stream()
-                        .filter(node -> node.isReached() && views.containsKey(node.id()))
+                        .filter(node ->
+                                node.isReached() || introductions.contains(new PlanStep.Meet(view.getKey(), node.id())))
+                        .filter(node -> views.containsKey(node.id()))
                         .map(ClusterNode::id)
                         .toList();
                 if (all.contains(view.getKey()) || linked.stream().anyMatch(all::contains)) {

@@ -267,11 +267,11 @@ class TroubledClustersTest {
         assertThat(check(moved, Map.of(), Map.of())).hasAtLeastOneElementOfType(MembershipFinding.AddressLost.class);
         assertThat(meetings(moved))
                 .containsExactly(
+                        new PlanStep.Meet(id(3), id(0)),
+                        new PlanStep.Meet(id(4), id(1)),
+                        new PlanStep.Meet(id(5), id(2)),
                         new PlanStep.Meet(id(0), id(1)),
-                        new PlanStep.Meet(id(0), id(2)),
-                        new PlanStep.Meet(id(0), id(3)),
-                        new PlanStep.Meet(id(0), id(4)),
-                        new PlanStep.Meet(id(0), id(5)));
+                        new PlanStep.Meet(id(0), id(2)));
     }
 
     @Test

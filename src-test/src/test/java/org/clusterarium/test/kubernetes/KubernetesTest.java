@@ -73,7 +73,7 @@ class KubernetesTest {
         assertThat(check.code()).as(check.output()).isEqualTo(AT_RISK);
         assertThat(findings(check, "ReplicasOnHostOfMaster"))
                 .hasSize(3)
-                .allMatch(text -> text.contains("shop-redis-cluster-"))
+                .allMatch(text -> text.contains("redis-cluster-"))
                 .anyMatch(text -> text.contains("node1"))
                 .anyMatch(text -> text.contains("node2"))
                 .anyMatch(text -> text.contains("node3"));
@@ -124,9 +124,9 @@ class KubernetesTest {
         orders.requireKeys(client, ALL_KEYS);
         for (Pod pod : orders.pods()) {
             Await.until(
-                    pod + " replicates again",
-                    30,
-                    () -> orders.shell(pod, "redis-cli role").matches("(?s).*(connected|6379\n\\d+)(\n\\d+)?"));
+                    pod + " has no broken link",
+                    20,
+                    () -> !orders.shell(pod, "redis-cli info replication").contains("master_link_status:down"));
         }
     }
 

@@ -166,7 +166,7 @@ public final class KubeDeployment implements AutoCloseable {
     public PodForward forward(NodeAddress address, Duration timeout) throws TroubleException {
         watch.begin();
         Place place = locate(address);
-        Pod pod = named(place.pod()).orElseThrow(() -> new TroubleException(TroubleKind.NO_POD, ""));
+        Pod pod = named(place.pod()).orElseThrow(this::noPod);
         if (pod.serves(place.port())) {
             remember(address.withoutBus(), pod);
         }
@@ -176,7 +176,7 @@ public final class KubeDeployment implements AutoCloseable {
         } catch (IOException e) {
             boolean isGone =
                     e instanceof KubeApi.StatusException status && status.code() == HttpURLConnection.HTTP_NOT_FOUND;
-            throw isGone ? new TroubleException(TroubleKind.NO_POD, "") : KubeApi.trouble(e);
+            throw isGone ? noPod() : KubeApi.trouble(e);
         }
         forwards.put(forward, pod);
         endStaleForwards();
@@ -220,7 +220,11 @@ public final class KubeDeployment implements AutoCloseable {
         Optional<Place> place = direct.isPresent() || wasOfPod
                 ? direct
                 : PodAddresses.throughService(address, target.namespace(), pods(), services());
-        return place.orElseThrow(() -> new TroubleException(TroubleKind.NO_POD, ""));
+        return place.orElseThrow(this::noPod);
+    }
+
+    private TroubleException noPod() {
+        return new TroubleException(TroubleKind.NO_POD, "namespace " + target.namespace());
     }
 
     private void requireListed() throws TroubleException {

@@ -83,7 +83,8 @@ public final class NodeRoutes {
     public MigrateCommand migrateTo(NodeId node, NodeAddress source) {
         NodeAddress target = ports.between(source, addressOf(node));
         return new MigrateCommand(
-                target, secrets.secretFor(target).map(NodeRoutes::authArguments).orElse(List.of()));
+                ports.follow(target),
+                secrets.secretFor(target).map(NodeRoutes::authArguments).orElse(List.of()));
     }
 
     /** The addresses of all nodes that should answer, except these. */

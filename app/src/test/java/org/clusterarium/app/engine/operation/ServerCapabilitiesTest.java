@@ -118,6 +118,7 @@ class ServerCapabilitiesTest {
                             .routes(NOW, PLAN, SecretSupplier.NONE)
                             .migrateTo(TARGET, source)
                             .target()
+                            .get()
                             .port())
                     .as("for TLS")
                     .isEqualTo(6390);
