@@ -51,7 +51,7 @@ class KubernetesTest {
     @BeforeAll
     static void start() throws IOException {
         kube = KubeCluster.start(folder.resolve("cluster"));
-        kube.deploy(Chart.values());
+        kube.deploy(SHOP, Chart.BITNAMI_SENTINEL, Chart.SPOTAHOME_SENTINEL);
         shop = new ClusterInPods(kube, SHOP);
         shop.fill(KEYS);
         program = new Program(Files.createDirectory(folder.resolve("program")));
@@ -91,10 +91,10 @@ class KubernetesTest {
     @Test
     @Order(1)
     void theInstalledPackageLogsInWithAnExecPlugin() {
-        Outcome info = program.runInstalled(words(DBA, SHOP, "cluster info"));
+        Outcome check = program.runInstalled(words(DBA, SHOP, "cluster check"));
 
-        assertThat(info.code()).as(info.output()).isZero();
-        assertThat(info.output()).contains("keys in 3 masters");
+        assertThat(check.code()).as(check.output()).isEqualTo(AT_RISK);
+        assertThat(check.output()).contains("keys in 3 masters");
     }
 
     @ParameterizedTest
@@ -109,7 +109,9 @@ class KubernetesTest {
 
     @Test
     @Order(2)
+    @Tag("nightly")
     void fixReunitesPodsThatAllHaveNewAddresses() {
+        kube.deploy(Chart.OPSTREE_CLUSTER);
         ClusterInPods orders = new ClusterInPods(kube, Chart.OPSTREE_CLUSTER);
         orders.fill(KEYS);
         orders.replaceAllPods();
