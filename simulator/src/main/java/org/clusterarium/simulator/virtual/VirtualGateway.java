@@ -3,6 +3,7 @@ package org.clusterarium.simulator.virtual;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -31,6 +32,8 @@ final class VirtualGateway implements ClusterGateway {
     private CommandCount count = new CommandCount();
 
     /** @param powerCuts of the node's host when the connection was opened */
+    private Optional<VirtualGateway> companion = Optional.empty();
+
     private record Connection(SimulatedClient client, int powerCuts) {}
 
     private VirtualGateway(
@@ -63,6 +66,7 @@ final class VirtualGateway implements ClusterGateway {
     /** Lets this gateway and another one count their commands together, so that neither takes those of the other for the work of clients. */
     VirtualGateway countingWith(VirtualGateway other) {
         count = other.count;
+        companion = Optional.of(other);
         return this;
     }
 
@@ -114,6 +118,8 @@ final class VirtualGateway implements ClusterGateway {
             return known.client();
         }
         SimulatedClient fresh = connector.apply(node);
+        // a connection takes memory, and the memory that is shown must not depend on when someone looks at a key
+        companion.ifPresent(other -> other.client(node));
         clients.put(node, new Connection(fresh, powerCuts));
         if (known != null) {
             // a power cut leaves it open, but a real client would have given it up by now
