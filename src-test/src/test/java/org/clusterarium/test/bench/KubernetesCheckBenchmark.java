@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code cluster check --context} on six pods, beside the way by hand: {@code kubectl get pods}, six forwards started at once, and a check with an address map. */
 class KubernetesCheckBenchmark {
-    private static final int RUNS = 7;
+    private static final int RUNS = 5;
     private static final Chart CHART = Chart.BITNAMI_CLUSTER;
 
     @TempDir
