@@ -2,11 +2,17 @@ package org.clusterarium.app.collector;
 
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.clusterarium.app.engine.history.PrometheusNames;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.topology.ClusterNode;
@@ -21,7 +27,8 @@ public final class MetricsText {
      *
      * @param readings the current metrics of each server; servers that do not answer are missing
      */
-    public void add(DeploymentStatus status, Map<NodeId, Map<Metric, Double>> readings) {
+    public void add(
+            DeploymentStatus status, Map<NodeId, Map<Metric, Double>> readings, Predicate<ClusterNode> isUntried) {
         String deployment = label("deployment", status.name());
         for (HealthState state : HealthState.values()) {
             String name = label("state", state.name().toLowerCase(Locale.ROOT));
@@ -42,7 +49,10 @@ public final class MetricsText {
                 .forEach(node -> nodes.merge(node.name(), node, (one, other) -> now.answers(one.id()) ? one : other));
         nodes.forEach((address, node) -> {
             String labels = deployment + "," + label("addr", address);
-            gauge("redis_up", labels, now.answers(node.id()) ? 1 : 0);
+            // a broken tunnel says nothing about the server, and 0 would raise the alarm for a dead one
+            if (now.answers(node.id()) || !isUntried.test(node)) {
+                gauge("redis_up", labels, now.answers(node.id()) ? 1 : 0);
+            }
             gauge(
                     PrometheusNames.INSTANCE,
                     String.join(
@@ -55,6 +65,16 @@ public final class MetricsText {
                     .forEach((metric, value) ->
                             add(PrometheusNames.of(metric), metric.isCounter() ? "counter" : "gauge", labels, value));
         });
+    }
+
+    /** The nodes that could not be tried. */
+    public static Predicate<ClusterNode> behindBrokenTunnel(List<Trouble> troubles, AddressMap routes) {
+        Set<String> untried = troubles.stream()
+                .filter(trouble -> trouble.kind().isOfTunnel())
+                .map(trouble -> trouble.node().hostAndPort())
+                .collect(Collectors.toSet());
+        return node ->
+                untried.contains(routes.reachable(node.id(), node.address()).hostAndPort());
     }
 
     private void gauge(String name, String labels, long value) {

@@ -103,6 +103,15 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
                     || this == SERVER_CHANGED;
         }
 
+        /** Whether the way to the server is broken, so that the server itself was not tried. */
+        public boolean isOfTunnel() {
+            return switch (this) {
+                case SSH_HOST_UNKNOWN, SSH_HOST_CHANGED, SSH_HOST_REVOKED, SSH_KEY_FILE, SSH_LOGIN, SSH_FAILED -> true;
+                case KUBE_FAILED, KUBE_LOGIN, KUBE_FORBIDDEN -> true;
+                default -> false;
+            };
+        }
+
         /** Whether this is an authentication failure. */
         public boolean isLoginFailure() {
             return this == PASSWORD_NEEDED || this == WRONG_PASSWORD || this == PASSWORD_NOT_WANTED;
@@ -111,10 +120,9 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         /** Whether a login, a certificate or the tunnel keeps this program out. The server may serve its clients as before. */
         public boolean isOfAccess() {
             return switch (this) {
-                case TLS_UNTRUSTED, TLS_WRONG_NAME, TLS_EXPIRED, TLS_CLIENT_CERTIFICATE, TLS_FILE -> true;
-                case SSH_HOST_UNKNOWN, SSH_HOST_CHANGED, SSH_HOST_REVOKED, SSH_KEY_FILE, SSH_LOGIN, SSH_FAILED -> true;
-                case KUBE_FAILED, KUBE_LOGIN, KUBE_FORBIDDEN, PASSWORD_COMMAND -> true;
-                default -> isLoginFailure();
+                case TLS_UNTRUSTED, TLS_WRONG_NAME, TLS_EXPIRED, TLS_CLIENT_CERTIFICATE, TLS_FILE, PASSWORD_COMMAND ->
+                    true;
+                default -> isOfTunnel() || isLoginFailure();
             };
         }
 

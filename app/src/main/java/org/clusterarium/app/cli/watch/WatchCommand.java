@@ -259,7 +259,12 @@ public final class WatchCommand extends ServerCommand {
                 .toList();
         MetricsText text = new MetricsText();
         for (int i = 0; i < all.size(); i++) {
-            text.add(all.get(i), asked.get(i).join());
+            RemoteSession session =
+                    Objects.requireNonNull(sessions.get(all.get(i).name()));
+            text.add(
+                    all.get(i),
+                    asked.get(i).join(),
+                    MetricsText.behindBrokenTunnel(session.troubles(), session.routes()));
         }
         return text.toString();
     }

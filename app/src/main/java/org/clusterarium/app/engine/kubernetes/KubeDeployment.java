@@ -170,6 +170,9 @@ public final class KubeDeployment implements AutoCloseable {
         if (pod.serves(place.port())) {
             remember(address.withoutBus(), pod);
         }
+        if (pod.node().name().isEmpty()) {
+            throw new TroubleException(TroubleKind.NO_POD, "the pod " + pod.name() + " is Pending: no node runs it");
+        }
         PodForward forward;
         try {
             forward = api.forward(target.namespace(), pod.name(), place.port(), timeout);
