@@ -14,6 +14,7 @@ import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.page.LessonFolder;
 import org.clusterarium.model.lesson.ExperimentProblem;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.views.lesson.ExperimentWords;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonReader;
@@ -74,7 +75,7 @@ final class LessonFiles extends WindowFiles {
     /** Reads the file; returns the previous text if it is missing. Many editors replace a file on saving, so it is gone for a moment. */
     private static String read(Path file, String before) throws IOException {
         try {
-            return TextFiles.read(file);
+            return TextFiles.read(file, InputLimit.LESSON_SIZE);
         } catch (NoSuchFileException e) {
             if (before.isEmpty()) {
                 throw e;

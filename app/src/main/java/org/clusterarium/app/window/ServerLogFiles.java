@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.logs.LogFiles;
@@ -41,17 +43,51 @@ final class ServerLogFiles extends WindowFiles {
         if (files.isEmpty()) {
             return;
         }
-        tell(Notice.Severity.INFO, text(FileKind.LOG, "reading"));
+        Reading reading = new Reading();
+        reading.show(text(FileKind.LOG, "reading"));
         Path first = files.getFirst().toAbsolutePath().normalize();
         LogGapWords words = new LogGapWords(window.appearance().language().get(), ZoneId.systemDefault());
         load(FileKind.LOG, first, any -> {
-            LogFiles read = LogFiles.read(files, ZoneId.systemDefault());
+            LogFiles read = LogFiles.read(files, ZoneId.systemDefault(), reading);
             List<String> complaints = read.complaints().stream().map(words::of).toList();
             if (read.files().isEmpty()) {
                 throw new IOException(complaints.stream().findFirst().orElse(text(FileKind.LOG, "none")));
             }
             LogReport report = LogReading.read(String.valueOf(first.getFileName()), read.files());
+            reading.endIfCancelled();
             window.onWindowThread(() -> new LogReplay(window, report).show(complaints));
         });
+    }
+
+    /** Shows how many lines were read, with a button that cancels. */
+    private final class Reading implements LongConsumer {
+        private static final long LINES_PER_NOTICE = 100_000;
+        private final Notice.Step cancel = new Notice.Step(text(FileKind.LOG, "cancel"), this::cancel);
+        private volatile boolean isCancelled;
+        private long shownLines;
+
+        private void cancel() {
+            isCancelled = true;
+            window.dismissNotice();
+        }
+
+        @Override
+        public synchronized void accept(long lines) {
+            endIfCancelled();
+            if (lines - shownLines >= LINES_PER_NOTICE) {
+                shownLines = lines;
+                show(text(FileKind.LOG, "progress", lines));
+            }
+        }
+
+        void show(String text) {
+            window.onWindowThread(() -> window.showNotice(new Notice(Notice.Severity.INFO, text, Optional.of(cancel))));
+        }
+
+        void endIfCancelled() {
+            if (isCancelled) {
+                throw new CancellationException();
+            }
+        }
     }
 }

@@ -30,6 +30,7 @@ import org.clusterarium.app.launch.ProductVersion;
 import org.clusterarium.app.launch.TrainingCommands;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Simulations;
@@ -274,7 +275,7 @@ final class WindowJob {
 
         private void open(Path chosen) {
             load(FileKind.EXPERIMENT, chosen, file -> {
-                String text = TextFiles.read(file);
+                String text = TextFiles.read(file, InputLimit.LESSON_SIZE);
                 window.onWindowThread(() -> window.experiment().text().set(text));
             });
         }
@@ -315,7 +316,10 @@ final class WindowJob {
         void open(Path chosen) {
             window.simulations()
                     .get()
-                    .ifPresent(port -> load(FileKind.SIMULATION, chosen, file -> port.open(TextFiles.read(file))));
+                    .ifPresent(port -> load(
+                            FileKind.SIMULATION,
+                            chosen,
+                            file -> port.open(TextFiles.read(file, InputLimit.SIMULATION_SIZE))));
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.topology.NodeAddress.AnnouncedHost;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ public final class RespReader {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int MAX_LINE_BYTES = 64 << 10;
     /** Redis nests three deep (COMMAND INFO, CLUSTER SHARDS). */
-    private static final int MAX_DEPTH = 32;
+    private static final int MAX_DEPTH = InputLimit.REPLY_NESTING.count();
     /** Maximum initial capacity of an array. Longer arrays grow as their items arrive. */
     private static final int MAX_INITIAL_CAPACITY = 1_024;
 
@@ -242,20 +243,20 @@ public final class RespReader {
     /** Size limits for a reply. A well-behaved server never exceeds them. */
     public enum ReplyBound {
         /** The bound for queries about the server. CLUSTER SLOTS is 6 MB if every slot has a different master than its neighbours. */
-        QUESTION(16, 1, 256 << 10),
+        QUESTION(InputLimit.REPLY_SIZE.count(), InputLimit.REPLY_ELEMENTS.count(), 256 << 10),
         /** The bound for replies that may hold keys and values: servers accept values of 512 MiB (proto-max-bulk-len). */
-        DATA(640, 16, 16 << 10),
+        DATA(InputLimit.DATA_REPLY_SIZE.count(), InputLimit.DATA_REPLY_ELEMENTS.count(), 16 << 10),
         /** The limits for commands of a replication stream, which the master has carried out already. */
-        STREAM(Integer.MAX_VALUE, Integer.MAX_VALUE >> 20, 1);
+        STREAM(Integer.MAX_VALUE, Integer.MAX_VALUE - 1, 1);
 
         private final int mebibytes;
         private final int elements;
         private final int bytesPerSecond;
 
-        /** @param mebiElements maximum elements of all arrays in the reply, in units of 2^20. An element costs more memory than its bytes on the wire */
-        ReplyBound(int mebibytes, int mebiElements, int bytesPerSecond) {
+        /** @param elements maximum elements of all arrays in the reply. An element costs more memory than its bytes on the wire */
+        ReplyBound(int mebibytes, int elements, int bytesPerSecond) {
             this.mebibytes = mebibytes;
-            this.elements = mebiElements << 20;
+            this.elements = elements;
             this.bytesPerSecond = bytesPerSecond;
         }
 

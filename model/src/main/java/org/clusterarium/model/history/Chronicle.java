@@ -335,7 +335,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     }
 
     private static Incident withOperations(Incident incident, List<Change.Operated> operations) {
-        long last = incident.endMicros().orElse(incident.headlineMicros());
+        long last = incident.endMicros().orElseGet(incident::headlineMicros);
         Stream<IncidentFact> near = operations.stream()
                 .filter(operation -> operation.toMicros() >= incident.startMicros() - SHORTLY_BEFORE_MICROS
                         && operation.fromMicros() <= last + EARLY_START_MICROS)

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.text.EarlierFormats;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.LineReader;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordCodec;
@@ -24,7 +25,7 @@ public record OperationJournal(Operation operation, List<JournalEntry> entries, 
     private static final RecordFile<Header> HEADER = new RecordFile<>(
             "Journal",
             Header.class,
-            new TextLimits(300_000, 1_000_000, 0),
+            TextLimits.of(InputLimit.JOURNAL_LINES),
             EarlierFormats.PRESENT,
             EarlierFormats::journal);
 

@@ -14,6 +14,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.text.EarlierFormats;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
 import org.clusterarium.model.topology.AddressId;
@@ -262,7 +263,7 @@ public record Plan(
     /** Reads and writes plans as files. Lines are long enough for the largest clusters, whose slots may lie scattered. */
     public static RecordFile<Plan> file() {
         return new RecordFile<>(
-                "Plan", Plan.class, new TextLimits(300_000, 100_000, 0), EarlierFormats.PRESENT, EarlierFormats::plan);
+                "Plan", Plan.class, TextLimits.of(InputLimit.PLAN_LINES), EarlierFormats.PRESENT, EarlierFormats::plan);
     }
 
     /** Whether it may start only if every slot has one living owner, and none is open. A repair or a rollback also moves slots in a damaged cluster. */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.clusterarium.model.availability.Stretch;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.observe.Hindsight;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.LineReader;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
@@ -24,10 +25,7 @@ import org.clusterarium.model.trace.TraceEvent;
 public final class RecordingCodec {
     /** Format 2 has the stretches, and format 3 the changes of beliefs. */
     static final RecordFile<Saved> FILE =
-            new RecordFile<>("Recording", Saved.class, new TextLimits(300_000, 4_000_000, 5_000), 3);
-
-    /** Limit of nodes in all snapshots together: a small file could describe enough changes to fill the memory. */
-    private static final long MAX_NODES = 50_000_000;
+            new RecordFile<>("Recording", Saved.class, TextLimits.withNumberedNodes(InputLimit.RECORDING_LINES), 3);
 
     /** A {@link Recording} as it is written. */
     public record Saved(
@@ -132,21 +130,30 @@ public final class RecordingCodec {
             }
             ClusterTopology topology = moment.topology().after(before.topology());
             nodes += topology == before.topology() ? 0 : topology.nodes().size();
-            if (nodes > MAX_NODES) {
-                throw new MalformedTextException("Recording", 1, "too many nodes in all its snapshots");
+            // a small file could describe enough changes to fill the memory
+            if (nodes > InputLimit.RECORDING_STATES.count()) {
+                throw new MalformedTextException("Recording", 1, InputLimit.RECORDING_STATES.rule());
+            }
+            if (moment.rest().nodes().entrySet().stream()
+                    .anyMatch(one -> !one.getKey().equals(one.getValue().id()))) {
+                throw lines.malformed("a snapshot has the status of a node under the id of another");
             }
             List<Stretch> stretches = moment.rest().stretches();
             before = withTopologies(moment.rest(), topology, views)
                     .withStretches(stretches.isEmpty() ? before.stretches() : stretches);
             snapshots.add(before);
         }
-        return new Recording(
-                saved.deployment(),
-                saved.from(),
-                saved.to(),
-                lines.version() == 1 ? Hindsight.ofRecording(snapshots) : snapshots,
-                saved.events(),
-                saved.traffic());
+        try {
+            return new Recording(
+                    saved.deployment(),
+                    saved.from(),
+                    saved.to(),
+                    lines.version() == 1 ? Hindsight.ofRecording(snapshots) : snapshots,
+                    saved.events(),
+                    saved.traffic());
+        } catch (IllegalArgumentException contradiction) {
+            throw lines.malformed(String.valueOf(contradiction.getMessage()));
+        }
     }
 
     private static DeploymentSnapshot withTopologies(

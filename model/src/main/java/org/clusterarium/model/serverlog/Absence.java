@@ -3,7 +3,6 @@ package org.clusterarium.model.serverlog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -52,11 +51,15 @@ final class Absence {
 
     /** The time of the first sign. */
     long startMicros() {
-        return firstMicros(Stream.of(exit, lostLink, refusal, report, restart));
+        return firstMicros(lostLink);
     }
 
-    private static long firstMicros(Stream<@Nullable Entry> signs) {
-        return signs.filter(Objects::nonNull).mapToLong(Entry::micros).min().orElseThrow();
+    private long firstMicros(@Nullable Entry link) {
+        return earlier(exit, earlier(link, earlier(refusal, earlier(report, earlier(restart, Long.MAX_VALUE)))));
+    }
+
+    private static long earlier(@Nullable Entry sign, long micros) {
+        return sign == null ? micros : Math.min(sign.micros(), micros);
     }
 
     /** When it answered again; the largest value if the logs do not show that. */
@@ -71,7 +74,7 @@ final class Absence {
         }
         // a master also loses a replica that only changes its role
         Entry lostMaster = lostLink != null && lostLink.is(RemarkKind.MASTER_LOST) ? lostLink : null;
-        return firstMicros(Stream.of(exit, lostMaster, refusal, report, restart));
+        return firstMicros(lostMaster);
     }
 
     /** A report before the end of its process shows that it has hung since an unknown time. */

@@ -166,8 +166,6 @@ final class AbsenceCauses {
         return report.is(RemarkKind.AGREED, RemarkKind.TOLD)
                 && absence.end != null
                 && absence.endMicros() - report.micros() > SECOND
-                && entries.of(server, report.micros() - SECOND / 2, report.micros() + SECOND)
-                        .findAny()
-                        .isEmpty();
+                && entries.isQuiet(server, report.micros() - SECOND / 2, report.micros() + SECOND);
     }
 }

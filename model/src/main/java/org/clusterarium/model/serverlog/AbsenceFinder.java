@@ -290,10 +290,7 @@ final class AbsenceFinder {
             Entry lost =
                     sign.is(RemarkKind.STARTING) ? lostLinkBeforeStart(server, sign) : recentLostLink(server, sign);
             // ignore the lost link if the server kept logging afterwards: it has only changed its role
-            if (lost != null
-                    && entries.of(server, lost.micros() + Entries.SECOND / 2, sign.micros() - 1)
-                            .findAny()
-                            .isEmpty()) {
+            if (lost != null && entries.isQuiet(server, lost.micros() + Entries.SECOND / 2, sign.micros() - 1)) {
                 takeLostLink(absence, lost);
             }
             latestAbsences.put(server, absence);

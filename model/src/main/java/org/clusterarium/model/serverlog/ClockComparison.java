@@ -60,11 +60,12 @@ final class ClockComparison {
         Map<String, Map<LoggedServer, List<Long>>> received = new HashMap<>();
         for (LoggedServer server : servers) {
             List<Remark> remarks = server.remarks();
+            String id = ids.apply(server).value();
             Map<String, Long> failures = remarks.stream()
                     .filter(remark -> remark.kind() == RemarkKind.AGREED || remark.kind() == RemarkKind.TOLD)
                     .collect(Collectors.groupingBy(Remark::subject, Collectors.counting()));
             for (Remark remark : remarks) {
-                Mark mark = mark(remark, ids.apply(server).value(), failures);
+                Mark mark = mark(remark, id, failures);
                 if (!mark.what().isEmpty()) {
                     (mark.isSender() ? sent : received)
                             .computeIfAbsent(mark.what(), none -> new LinkedHashMap<>())

@@ -110,6 +110,15 @@ final class Entries {
         return slice(byServer.getOrDefault(server, List.of()), fromMicros, toMicros).stream();
     }
 
+    /** Whether a server wrote no entry from one moment to another, both included. Not if its {@link Retries} of that time were left out. */
+    boolean isQuiet(Identity server, long fromMicros, long toMicros) {
+        return fromMicros > toMicros
+                || of(server, fromMicros, Long.MAX_VALUE)
+                        .limit(1)
+                        .allMatch(next ->
+                                next.micros() > toMicros && next.remark().repeats() == 0);
+    }
+
     /** Whether the log of a server has a line of any kind before this moment. */
     boolean hasLineBefore(Identity server, long micros) {
         return server.log != null && server.log.fromMicros() - clockOffset(server.log) < micros;
@@ -135,7 +144,8 @@ final class Entries {
         return entries.subList(from, Math.max(from, firstIndex(entries, entry -> entry.micros() > toMicros)));
     }
 
-    private static int firstIndex(List<Entry> entries, Predicate<Entry> isLateEnough) {
+    /** The index of the first element that is late enough, in a list that is in order of time. */
+    static <T> int firstIndex(List<T> entries, Predicate<T> isLateEnough) {
         int low = 0;
         int high = entries.size();
         while (low < high) {

@@ -1,7 +1,6 @@
 package org.clusterarium.model.serverlog;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.serverlog.Claim.Kind;
@@ -18,13 +17,13 @@ final class Failovers {
     private static final long STEP_DOWN_MICROS = 60 * SECOND;
 
     private final Entries entries;
-    private final List<Absence> absences;
+    private final Absences absences;
     private final Obstacles obstacles;
     private final LoggedOutages outages;
     private final Set<Absence> replaced = new HashSet<>();
     private final Set<Entry> usedRequests = new HashSet<>();
 
-    Failovers(Entries entries, List<Absence> absences, Obstacles obstacles, LoggedOutages outages) {
+    Failovers(Entries entries, Absences absences, Obstacles obstacles, LoggedOutages outages) {
         this.outages = outages;
         this.obstacles = obstacles;
         this.entries = entries;
@@ -37,10 +36,8 @@ final class Failovers {
     }
 
     Draft explain(Promotion promotion) {
-        Optional<Absence> absence = absences.reversed().stream()
-                .filter(one -> one.server == promotion.former
-                        && !replaced.contains(one)
-                        && one.startMicros() <= promotion.micros())
+        Optional<Absence> absence = absences.begunBy(promotion.former, promotion.micros())
+                .filter(one -> !replaced.contains(one))
                 .findFirst()
                 .filter(promotion::belongsTo);
         boolean isSecondMaster = absence.isEmpty() && mayHaveKeptItsMaster(promotion);

@@ -13,6 +13,8 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Maps node ids, addresses and logs to servers. Logs name other servers by id, but by address for replication, and seldom name their own server. */
 final class Identities {
+    static final int HIGHEST_PORT = 0xffff;
+
     private static final Pattern ADDRESS = Pattern.compile("\\[?(.+?)]?:(\\d{1,5})");
 
     private final Map<LoggedServer, Identity> byLog = new LinkedHashMap<>();
@@ -55,7 +57,7 @@ final class Identities {
 
     static Optional<NodeAddress> address(String text) {
         Matcher parts = ADDRESS.matcher(text);
-        return parts.matches() && Integer.parseInt(parts.group(2)) <= 0xffff
+        return parts.matches() && Integer.parseInt(parts.group(2)) <= HIGHEST_PORT
                 ? Optional.of(new NodeAddress(parts.group(1), Integer.parseInt(parts.group(2)), 0))
                 : Optional.empty();
     }

@@ -233,8 +233,7 @@ final class IdentityLinks {
     /** A log that begins after the replica has connected can lack its request, and show only that of another replica. */
     private boolean coversRequest(LoggedServer master, LoggedServer replica, Remark sync) {
         Long connected = connects.getOrDefault(replica, new TreeMap<>()).floorKey(sync.micros());
-        return connected != null && master.fromMicros() < connected
-                || master.remarks().getFirst().kind() == RemarkKind.STARTING;
+        return connected != null && master.fromMicros() < connected || master.beginsWithStart();
     }
 
     private boolean triesOtherMaster(LoggedServer replica, Remark sync, NodeAddress master) {
@@ -249,7 +248,7 @@ final class IdentityLinks {
     /** Whether a request shortly before this sync may have gone to another master: the replica has connected to one, or its log does not reach back so far. */
     private boolean mayHaveJustLeftOtherMaster(LoggedServer replica, Remark sync, NodeAddress master) {
         long from = sync.micros() - SAME_MOMENT_MICROS;
-        return replica.fromMicros() > from && replica.remarks().getFirst().kind() != RemarkKind.STARTING
+        return replica.fromMicros() > from && !replica.beginsWithStart()
                 || connects.getOrDefault(replica, new TreeMap<>()).subMap(from, sync.micros()).values().stream()
                         .anyMatch(other -> !other.equals(master));
     }

@@ -19,7 +19,7 @@ final class IncidentFinder {
     private static final long MAX_GAP_MICROS = 60 * Entries.SECOND;
 
     private final Entries entries;
-    private final List<Absence> absences;
+    private final Absences absences;
     private final List<Promotion> promotions;
     private final LoggedOutages outages;
     private final Failovers failovers;
@@ -29,12 +29,12 @@ final class IncidentFinder {
 
     private IncidentFinder(Entries entries, List<Absence> absences, List<Promotion> promotions, LoggedOutages outages) {
         this.entries = entries;
-        this.absences = absences;
+        this.absences = new Absences(absences);
         this.promotions = promotions;
         this.outages = outages;
         obstacles = new Obstacles(entries);
         removals = Removals.probable(entries);
-        failovers = new Failovers(entries, absences, obstacles, outages);
+        failovers = new Failovers(entries, this.absences, obstacles, outages);
     }
 
     /** All incidents, the worst first. Of equally bad ones, that with the longest outage of a cluster comes first, and then the newest. */
@@ -46,7 +46,7 @@ final class IncidentFinder {
     private List<LogIncident> incidents() {
         promotions.forEach(promotion -> drafts.add(failovers.explain(promotion)));
         DataLoss losses = new DataLoss(entries);
-        for (Absence absence : absences) {
+        for (Absence absence : absences.all()) {
             if (!failovers.isReplaced(absence)) {
                 drafts.add(losses.after(absence).orElseGet(() -> explain(absence)));
             } else {
@@ -133,14 +133,11 @@ final class IncidentFinder {
         Draft draft = new Draft(
                 lasting.isEmpty() ? wasDown(period) : new Claim(Kind.CLUSTER_STAYS_DOWN, nodes, "", lasting.size()),
                 outage.startMicros());
-        List<Absence> away = absences.stream()
-                .filter(one -> one.startMicros() <= start.micros() + Entries.SECOND
-                        && start.micros() - Entries.SECOND <= one.endMicros())
+        List<Absence> away = absences.during(start.micros() - Entries.SECOND, start.micros() + Entries.SECOND)
                 .filter(one -> one.isOfMaster || one.server == start.by() || isMarkedBefore(one, start))
-                .filter(one -> promotions.stream()
-                        .noneMatch(earlier -> earlier.former == one.server
-                                && earlier.micros() >= one.startMicros()
-                                && earlier.micros() < start.micros() - Entries.SECOND))
+                .filter(one -> promotionsSince(one.startMicros())
+                        .takeWhile(earlier -> earlier.micros() < start.micros() - Entries.SECOND)
+                        .noneMatch(earlier -> earlier.former == one.server))
                 .sorted(Comparator.comparing(one -> !one.isOfMaster))
                 .toList();
         if (ClusterOutages.isWithoutFailedNode(entries, start)
@@ -158,6 +155,12 @@ final class IncidentFinder {
         Stream.of(start, period.end()).filter(Objects::nonNull).forEach(draft.evidence::add);
         draft.followsRemoval = removals.contains(start);
         return draft;
+    }
+
+    private Stream<Promotion> promotionsSince(long micros) {
+        return promotions
+                .subList(Entries.firstIndex(promotions, one -> one.micros() >= micros), promotions.size())
+                .stream();
     }
 
     /** The outage of a master's slots. If the ledger has found none, only what the node has logged about itself. */

@@ -20,7 +20,7 @@ import org.clusterarium.model.text.PastedLine;
  */
 public final class LogFile {
     /** What rotation and compression add to a name. */
-    private static final Pattern ROTATED = Pattern.compile("(?:[-.]\\d+|\\.gz)+$");
+    private static final Pattern ROTATED = Pattern.compile("(?:[-.]\\d+|\\.gz)++$");
 
     /** A signal handler writes a line of its own kind, whose time has no fraction of a second. */
     private static final Pattern SIGNAL = Pattern.compile("signal-handler[ \\]]+\\(\\d+\\) (.*)");
@@ -34,10 +34,14 @@ public final class LogFile {
     /** A time zone changes its offset only at a full quarter of an hour. */
     private static final long OFFSET_PERIOD_SECONDS = 900;
 
+    /** Servers cut their messages at 1,024 bytes. Only CLUSTER NODES has lines that are much longer. */
+    private static final int LONGEST_SERVER_LINE = 8_192;
+
     private final String name;
     private String nameWithoutRotation;
     private final ZoneId zone;
     private final LogLineReader reader;
+    private final RemarkReader messages = new RemarkReader();
     private final Map<Source, ProcessParts> processes = new LinkedHashMap<>();
     private final NodeLines nodes = new NodeLines();
     private final OomKills kills;
@@ -49,6 +53,7 @@ public final class LogFile {
 
     private long lines;
     private long serverLines;
+    private long remarks;
     private long offsetPeriod = Long.MIN_VALUE;
     private long offsetMicros;
 
@@ -61,6 +66,7 @@ public final class LogFile {
     static final class Process {
         Source source;
         final List<Remark> remarks = new ArrayList<>();
+        private final Retries retries = new Retries(remarks);
         long fromMicros = Long.MAX_VALUE;
         long toMicros = Long.MIN_VALUE;
         /** {@code M}, {@code S} or {@code X}, as in the first line; a space while it is unknown. */
@@ -132,6 +138,10 @@ public final class LogFile {
     public void add(String written) {
         lines++;
         String line = PastedLine.bare(written).replace('\u00a0', ' ');
+        if (line.length() > LONGEST_SERVER_LINE) {
+            nodes.read(line, name, lines);
+            return;
+        }
         Optional<LogLine> found = reader.read(line);
         // treat the line of a signal handler as one without a time, even if syslog has added one
         if (found.isPresent() && found.get().role() == LogLine.NO_ROLE && line.contains("signal-handler")) {
@@ -139,7 +149,7 @@ public final class LogFile {
         }
         if (found.isPresent()) {
             serverLines++;
-            Optional<Remark> remark = RemarkReader.read(found.get(), name, lines);
+            Optional<Remark> remark = messages.read(found.get(), name, lines);
             boolean isOfChild = found.get().role() == 'C' && mayBeChild(found.get(), remark);
             if (pending.isPresent() && !isOfChild) {
                 addPending(pending.get(), found.get(), line);
@@ -173,7 +183,7 @@ public final class LogFile {
         pending = Optional.empty();
         LogLine timed = new LogLine(
                 next.place(), next.process(), next.role(), next.micros(), next.isUniversal(), false, quote.text());
-        add(timed, RemarkReader.read(timed, name, quote.line()), text);
+        add(timed, messages.read(timed, name, quote.line()), text);
     }
 
     private void add(LogLine line, Optional<Remark> remark, String text) {
@@ -200,7 +210,9 @@ public final class LogFile {
         Process process = parent.part();
         process.add(line, micros, text);
         if (remark.isPresent()) {
-            process.remarks.add(remark.get().at(micros));
+            int before = process.remarks.size();
+            process.retries.add(remark.get().at(micros));
+            remarks += process.remarks.size() - before;
         }
     }
 
@@ -231,6 +243,11 @@ public final class LogFile {
     /** Lines of any kind. */
     public long lines() {
         return lines;
+    }
+
+    /** How many lines it holds in memory: those about events, or one for each process if that is more. */
+    public long keptLines() {
+        return Math.max(remarks, processes.size());
     }
 
     /** Whether the file has neither server log lines nor CLUSTER NODES lines. */

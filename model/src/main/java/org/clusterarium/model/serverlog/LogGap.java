@@ -13,6 +13,9 @@ public sealed interface LogGap {
     /** A compressed file is damaged or ends too early. Its lines up to there were read. */
     record FileDamaged(String file) implements LogGap {}
 
+    /** This is the first line of a file that is too long to be one of a log. Such lines are left out. */
+    record LineTooLong(String file, long line) implements LogGap {}
+
     /** A file has no line that a server wrote. */
     record FileForeign(String file) implements LogGap {}
 

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.recording.Recording;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -51,7 +52,7 @@ public final class LogReading {
      * Finds the incidents in the files, reconstructs a recording, and lists the gaps.
      *
      * @param name of the recording
-     * @throws IllegalArgumentException if no server wrote a line of them
+     * @throws IllegalArgumentException if no server wrote a line of them, or too many did
      */
     public static LogReport read(String name, List<LogFile> files) {
         // before the parts of logs are joined
@@ -102,8 +103,11 @@ public final class LogReading {
                 .toList();
         return unknown.stream()
                 .findFirst()
-                .map(first ->
-                        new LogGap.NotUnderstood(unknown.size(), first.remark().quote()));
+                .map(first -> new LogGap.NotUnderstood(
+                        unknown.stream()
+                                .mapToLong(entry -> 1 + entry.remark().repeats())
+                                .sum(),
+                        first.remark().quote()));
     }
 
     private Recording recording(String name, Entries entries, List<Silence> silences, List<Promotion> promotions) {
@@ -288,6 +292,7 @@ public final class LogReading {
                     .filter(server -> run.id() != null ? run.id().equals(server.id) : follows(server, run))
                     .findFirst();
             return known.orElseGet(() -> {
+                InputLimit.LOG_SERVERS.require(servers.size() + 1L, run.source.file());
                 LoggedServer server = new LoggedServer();
                 servers.add(server);
                 return server;
@@ -295,10 +300,7 @@ public final class LogReading {
         }
 
         private static boolean follows(LoggedServer server, LoggedServer.Run run) {
-            return server.canBe(run)
-                    && server.runs.stream()
-                            .anyMatch(one -> one.source.file().equals(run.source.file())
-                                    && one.source.place().equals(run.source.place()));
+            return server.origins.contains(run.origin()) && server.canBe(run);
         }
 
         private static List<LoggedServer.Run> runs(List<LogFile> files) {

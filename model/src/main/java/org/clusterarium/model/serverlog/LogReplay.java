@@ -64,9 +64,13 @@ final class LogReplay {
             while (next < silences.size() && silences.get(next).micros() <= one.micros()) {
                 apply(silences.get(next++));
             }
-            Optional.ofNullable(byFirstLine.get(one)).ifPresent(this::promote);
-            apply(one);
-            snapshotBuilder.note(one.micros(), members.values());
+            Promotion promotion = byFirstLine.get(one);
+            if (promotion != null) {
+                promote(promotion);
+            }
+            if (apply(one) || promotion != null) {
+                snapshotBuilder.note(one.micros(), members.values());
+            }
         }
         silences.subList(next, silences.size()).forEach(this::apply);
 
@@ -116,7 +120,8 @@ final class LogReplay {
         snapshotBuilder.note(now, members.values());
     }
 
-    private void apply(Entry one) {
+    /** Returns whether the line may have changed a member. */
+    private boolean apply(Entry one) {
         Remark remark = one.remark();
         NodeId by = by(one);
         long now = one.micros();
@@ -151,9 +156,15 @@ final class LogReplay {
             case READY -> applyStart(one);
             case SYNC_BEGINS -> member(by).beginSync(now);
             case SYNCED_FULLY, SYNCED_PARTIALLY -> synchronise(one);
-            case EVENT -> events.add(new TraceEvent.SentinelPublished(now, by, remark.subject(), remark.other()));
-            default -> {}
+            case EVENT -> {
+                events.add(new TraceEvent.SentinelPublished(now, by, remark.subject(), remark.other()));
+                return false;
+            }
+            default -> {
+                return false;
+            }
         }
+        return true;
     }
 
     /** Outside a cluster, a server starts in the role of its file, even if it was replaced. A cluster node logs as a master at first in any case. */

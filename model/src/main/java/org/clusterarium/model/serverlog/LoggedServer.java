@@ -2,7 +2,7 @@ package org.clusterarium.model.serverlog;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,6 +16,9 @@ final class LoggedServer {
     private static final Pattern LOCAL_ADDRESS = Pattern.compile(" laddr=\\[?([^/\\s\\]]+)]?:(\\d{1,5}) ");
 
     final Set<String> files = new TreeSet<>();
+    final Set<Origin> origins = new HashSet<>();
+
+    /** In the order of their starts. */
     final List<Run> runs = new ArrayList<>();
     /** The server's own id from its log; null if no line has it. */
     @Nullable
@@ -28,6 +31,9 @@ final class LoggedServer {
     int port;
     boolean isUniversal = true;
 
+    /** Where a run has logged: its file, and its host or container. */
+    record Origin(String file, String place) {}
+
     /** One run of the server process, from one start to the next. */
     static final class Run {
         final LogFile.Source source;
@@ -36,6 +42,8 @@ final class LoggedServer {
         final long fromMicros;
         final long toMicros;
         final boolean isUniversal;
+        private final @Nullable String id;
+        private final int port;
 
         Run(LogFile.Process process, List<Remark> remarks, long fromMicros, long toMicros) {
             this.source = process.source;
@@ -48,19 +56,25 @@ final class LoggedServer {
             this.fromMicros = fromMicros;
             this.toMicros = toMicros;
             this.isUniversal = process.isUniversal;
-        }
-
-        @Nullable
-        String id() {
-            return remarks.stream()
+            this.port = Remark.portIn(remarks);
+            this.id = remarks.stream()
                     .filter(one -> one.kind() == RemarkKind.ID || one.kind() == RemarkKind.SENTINEL_ID)
                     .map(Remark::subject)
                     .findFirst()
                     .orElse(null);
         }
 
+        @Nullable
+        String id() {
+            return id;
+        }
+
         int port() {
-            return Remark.portIn(remarks);
+            return port;
+        }
+
+        Origin origin() {
+            return new Origin(source.file(), source.place());
         }
 
         boolean overlaps(Run other) {
@@ -69,8 +83,8 @@ final class LoggedServer {
     }
 
     void add(Run run) {
-        runs.add(run);
-        runs.sort(Comparator.comparingLong(one -> one.fromMicros));
+        runs.add(runsBefore(run.fromMicros + 1), run);
+        origins.add(run.origin());
         files.add(run.source.file());
         place = place.isEmpty() ? run.source.place() : place;
         isUniversal &= run.isUniversal;
@@ -86,7 +100,7 @@ final class LoggedServer {
             case OWN_IP -> ip = remark.subject();
             case TOLD_TO_FOLLOW, TOLD_TO_LEAD -> {
                 Matcher own = LOCAL_ADDRESS.matcher(remark.other());
-                if (own.find()) {
+                if (own.find() && Integer.parseInt(own.group(2)) <= Identities.HIGHEST_PORT) {
                     ip = own.group(1);
                     port = Integer.parseInt(own.group(2));
                 }
@@ -105,9 +119,23 @@ final class LoggedServer {
     }
 
     boolean canBe(Run run) {
-        return runs.stream().noneMatch(run::overlaps)
+        int earlier = runsBefore(run.toMicros);
+        return (earlier == 0 || !run.overlaps(runs.get(earlier - 1)))
                 && (port == 0 || run.port() == 0 || port == run.port())
                 && (id == null || run.id() == null || id.equals(run.id()));
+    }
+
+    /** How many of its runs have begun before this moment. */
+    private int runsBefore(long micros) {
+        return Entries.firstIndex(runs, run -> run.fromMicros >= micros);
+    }
+
+    /** Whether its first relevant line is a start. */
+    boolean beginsWithStart() {
+        return runs.stream()
+                .filter(run -> !run.remarks.isEmpty())
+                .limit(1)
+                .anyMatch(run -> run.remarks.getFirst().kind() == RemarkKind.STARTING);
     }
 
     /** A name that distinguishes this server's log: its host or container, or else the names of its files. */

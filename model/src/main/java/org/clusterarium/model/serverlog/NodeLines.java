@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.FieldReader;
 
 /** Collects the lines of CLUSTER NODES in a file, whatever stands around them: quotes, the marks of a chat, or the prefix of a collector. Not thread-safe. */
 final class NodeLines {
@@ -23,7 +25,7 @@ final class NodeLines {
     void read(String line, String file, long number) {
         // the line was wrapped among its slots, perhaps inside a number
         if (isAfterNode
-                && firstBroken.isEmpty()
+                && firstBroken.filter(first -> first.line() < number - 1).isEmpty()
                 && ONLY_SLOTS.matcher(line).matches()
                 && line.chars().anyMatch(Character::isDigit)) {
             firstBroken = Optional.of(new LogQuote(file, number, line));
@@ -34,14 +36,29 @@ final class NodeLines {
         }
         String words = BLANKS.matcher(line).replaceAll(" ");
         boolean isWhole = false;
+        boolean isDamaged = false;
         // a client that quotes the reply puts all nodes into one line
         for (Matcher node = NODE.matcher(words); node.find(); ) {
-            byId.putIfAbsent(node.group(1), node.group());
-            isWhole = true;
+            if (isValid(node.group())) {
+                byId.putIfAbsent(node.group(1), node.group());
+                isWhole = true;
+            } else {
+                isDamaged = true;
+            }
         }
-        isAfterNode = isWhole;
-        if (!isWhole && firstBroken.isEmpty() && BEGINNING.matcher(words).find()) {
+        isAfterNode = isWhole || isDamaged;
+        if (firstBroken.isEmpty()
+                && (isDamaged || (!isWhole && BEGINNING.matcher(words).find()))) {
             firstBroken = Optional.of(new LogQuote(file, number, line));
+        }
+    }
+
+    /** One damaged line must not cost the whole story. */
+    private static boolean isValid(String node) {
+        try {
+            return !ClusterNodesParser.parse(node).nodes().isEmpty();
+        } catch (FieldReader.MalformedReplyException damaged) {
+            return false;
         }
     }
 

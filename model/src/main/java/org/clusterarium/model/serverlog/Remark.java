@@ -8,19 +8,39 @@ import org.clusterarium.model.topology.ParsedSentinelEvent;
  *
  * @param role of the process when it wrote it, as in {@link LogLine}
  * @param micros when the server wrote it
+ * @param repeats how many earlier lines it stands for, which {@link Retries} has left out
  */
-record Remark(char role, long micros, RemarkKind kind, String subject, String other, long number, LogQuote quote) {
+record Remark(
+        char role,
+        long micros,
+        RemarkKind kind,
+        String subject,
+        String other,
+        long number,
+        LogQuote quote,
+        long repeats) {
+    Remark(char role, long micros, RemarkKind kind, String subject, String other, long number, LogQuote quote) {
+        this(role, micros, kind, subject, other, number, quote, 0);
+    }
+
+    /** This remark in the place of an earlier one. */
+    Remark repeating(Remark earlier) {
+        return new Remark(role, micros, kind, subject, other, number, quote, earlier.repeats + 1);
+    }
+
     /** The port that a server names at its start; 0 if these remarks lack it. */
     static int portIn(List<Remark> remarks) {
         return remarks.stream()
-                .filter(one -> one.kind() == RemarkKind.MODE)
+                .filter(one -> one.kind() == RemarkKind.MODE && one.number() <= Identities.HIGHEST_PORT)
                 .mapToInt(one -> (int) one.number())
                 .findFirst()
                 .orElse(0);
     }
 
     Remark at(long otherMicros) {
-        return new Remark(role, otherMicros, kind, subject, other, number, quote);
+        return otherMicros == micros
+                ? this
+                : new Remark(role, otherMicros, kind, subject, other, number, quote, repeats);
     }
 
     /** The event of a remark of the kind {@link RemarkKind#EVENT}. */

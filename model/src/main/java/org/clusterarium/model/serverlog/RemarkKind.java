@@ -1,6 +1,7 @@
 package org.clusterarium.model.serverlog;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -179,16 +180,19 @@ enum RemarkKind {
     final List<String> beginnings;
 
     private final Pattern rest;
+    private final Map<String, Integer> groups;
 
     RemarkKind() {
         beginnings = List.of();
         rest = Pattern.compile("");
+        groups = Map.of();
     }
 
     RemarkKind(String beginnings, String rest) {
         this.beginnings = List.of(beginnings.split("\\|"));
         this.rest =
                 Pattern.compile(rest.replace("ID1", NODE.formatted("subject")).replace("ID2", NODE.formatted("other")));
+        groups = Map.copyOf(this.rest.namedGroups());
     }
 
     /** Parses a message that has one of the beginnings, of this length. Empty if the rest does not match. */
@@ -210,6 +214,7 @@ enum RemarkKind {
     }
 
     private String group(Matcher match, String name) {
-        return rest.pattern().contains("<" + name + ">") ? Objects.requireNonNullElse(match.group(name), "") : "";
+        Integer number = groups.get(name);
+        return number == null ? "" : Objects.requireNonNullElse(match.group(number), "");
     }
 }

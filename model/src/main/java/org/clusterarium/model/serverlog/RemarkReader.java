@@ -1,5 +1,6 @@
 package org.clusterarium.model.serverlog;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.NodeId;
 
-/** Finds the kind of a log message. Most lines of a log are routine, so a message is first compared with the beginnings that share its first letter. */
+/** Finds the kind of a log message. Most lines of a log are routine, so a message is first compared with the beginnings that share its first letter. Not thread-safe. */
 final class RemarkReader {
     private record Beginning(String text, RemarkKind kind) {}
 
@@ -57,22 +58,24 @@ final class RemarkReader {
             "Removing the pid file",
             "DB saved on disk");
 
-    private RemarkReader() {}
+    private static final int MAX_RECENT = 256;
+
+    /** By their messages. During an outage a server writes the same few again and again, and a pattern takes longer than the rest of a line. */
+    private final Map<String, Remark> recent = new HashMap<>();
 
     /**
      * Parses a log line; empty if it is routine.
      *
      * @param number of the line in its file
      */
-    static Optional<Remark> read(LogLine line, String file, long number) {
+    Optional<Remark> read(LogLine line, String file, long number) {
         String message = line.message();
         if (message.isEmpty()) {
             return Optional.empty();
         }
         for (Beginning beginning : BY_FIRST_LETTER.getOrDefault(message.charAt(0), List.of())) {
             if (message.startsWith(beginning.text())) {
-                Optional<Remark> remark =
-                        beginning.kind().parse(line, beginning.text().length(), file, number);
+                Optional<Remark> remark = parse(beginning, line, file, number);
                 if (remark.isPresent()) {
                     return remark;
                 }
@@ -88,6 +91,26 @@ final class RemarkReader {
         RemarkKind kind = isDiskFull ? RemarkKind.DISK_FULL : RemarkKind.NOT_UNDERSTOOD;
         return Optional.of(
                 new Remark(line.role(), line.micros(), kind, "", "", 0, new LogQuote(file, number, message)));
+    }
+
+    private Optional<Remark> parse(Beginning beginning, LogLine line, String file, long number) {
+        Remark known = recent.get(line.message());
+        if (known != null) {
+            return Optional.of(new Remark(
+                    line.role(),
+                    line.micros(),
+                    known.kind(),
+                    known.subject(),
+                    known.other(),
+                    known.number(),
+                    new LogQuote(file, number, known.quote().text())));
+        }
+        if (recent.size() == MAX_RECENT) {
+            recent.clear();
+        }
+        Optional<Remark> parsed = beginning.kind().parse(line, beginning.text().length(), file, number);
+        parsed.ifPresent(remark -> recent.put(line.message(), remark));
+        return parsed;
     }
 
     private static boolean isRoutineWarning(String message) {

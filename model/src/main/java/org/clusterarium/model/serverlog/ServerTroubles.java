@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.NodeAddress;
 /** Finds what goes wrong at a server that keeps running: a full disk, replication that fails, TILT, and host names that do not resolve. */
 final class ServerTroubles {
     /** Lines of one kind that are further apart belong to separate troubles. */
-    private static final long MAX_GAP_MICROS = 600 * Entries.SECOND;
+    static final long MAX_GAP_MICROS = 600 * Entries.SECOND;
 
     private static final int MIN_REPEATED_SYNCS = 3;
 

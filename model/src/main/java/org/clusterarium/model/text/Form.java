@@ -351,7 +351,7 @@ abstract class Form {
 
         @Override
         Object read(LineReader in) {
-            return in.oneOf(forms, "type").read(in);
+            return in.nested(in.oneOf(forms, "type"));
         }
     }
 }

@@ -19,20 +19,17 @@ public final class LineReader {
     private static final int HIGHEST_PORT = 65_535;
 
     private final String what;
-    private final Reader source;
+    private final LineSplitter source;
     private final TextLimits limits;
     private final List<NodeId> nodes = new ArrayList<>();
     private String line = "";
-    private final char[] buffer = new char[8_192];
-    private int buffered;
-    private int position;
     private int lineNumber;
+    private int nesting;
 
     /** The index in {@code line} at which the next word begins. */
     private int next;
 
     private boolean truncated;
-    private boolean isAfterCarriageReturn;
     private long lastTimestamp;
     private boolean hasNames;
     private int version = Integer.MAX_VALUE;
@@ -44,7 +41,7 @@ public final class LineReader {
      */
     public LineReader(String what, Reader source, TextLimits limits) {
         this.what = what;
-        this.source = source;
+        this.source = new LineSplitter(source, limits.lineCharacters());
         this.limits = limits;
     }
 
@@ -88,47 +85,30 @@ public final class LineReader {
 
     /** Goes to the next line; false at the end of the source, or if only the beginning of a line is left. */
     public boolean nextWholeLine() throws IOException {
-        boolean isWhole;
+        LineSplitter.Found found;
         do {
-            StringBuilder text = new StringBuilder();
-            isWhole = readLine(text);
-            truncated = !isWhole && !text.isEmpty();
-            line = PastedLine.bare(text.toString());
-        } while (isWhole && line.isEmpty());
-        next = 0;
-        return isWhole;
-    }
-
-    /** Reads up to LF, CR LF or CR; false if the source ends before. */
-    private boolean readLine(StringBuilder text) throws IOException {
-        lineNumber++;
-        if (isAfterCarriageReturn && (position < buffered || fill()) && buffer[position] == '\n') {
-            position++;
-        }
-        while (position < buffered || fill()) {
-            if (lineNumber > limits.lines()) {
+            lineNumber++;
+            found = source.next();
+            if (found != LineSplitter.Found.END && lineNumber > limits.lines()) {
                 throw malformed("more than " + limits.lines() + " lines");
-            }
-            int from = position;
-            while (position < buffered && buffer[position] != '\n' && buffer[position] != '\r') {
-                position++;
-            }
-            if (text.length() + position - from > limits.lineCharacters()) {
+            } else if (found == LineSplitter.Found.LONG_LINE) {
                 throw malformed("longer than " + limits.lineCharacters() + " characters");
             }
-            text.append(buffer, from, position - from);
-            if (position < buffered) {
-                isAfterCarriageReturn = buffer[position++] == '\r';
-                return true;
-            }
-        }
-        return false;
+            line = PastedLine.bare(source.line());
+        } while (found == LineSplitter.Found.LINE && line.isEmpty());
+        truncated = found == LineSplitter.Found.UNENDED_LINE;
+        next = 0;
+        return found == LineSplitter.Found.LINE;
     }
 
-    private boolean fill() throws IOException {
-        buffered = Math.max(0, source.read(buffer));
-        position = 0;
-        return buffered > 0;
+    /** Reads a value that may contain values of its own form. */
+    Object nested(Form form) {
+        if (++nesting > InputLimit.NESTING.count()) {
+            throw malformed(InputLimit.NESTING.rule());
+        }
+        Object value = form.read(this);
+        nesting--;
+        return value;
     }
 
     /** Whether the text ended in the middle of a line. */

@@ -16,6 +16,16 @@ public final class MalformedTextException extends RuntimeException {
         this.line = line;
     }
 
+    private MalformedTextException(String file, MalformedTextException inText) {
+        super(file + ": " + inText.getMessage(), inText);
+        line = inText.line;
+    }
+
+    /** The same error, with the name of the file before its message. */
+    public MalformedTextException in(String file) {
+        return new MalformedTextException(file, this);
+    }
+
     /** The offending line, 1 for the first. */
     public int line() {
         return line;

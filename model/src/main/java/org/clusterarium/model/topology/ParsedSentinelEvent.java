@@ -22,7 +22,7 @@ public record ParsedSentinelEvent(String event, String type, Optional<NodeAddres
     /** Parses an event. The subject of {@code +switch-master <name> <old ip> <old port> <new ip> <new port>} is the new master. */
     public static ParsedSentinelEvent of(String event, String text) {
         Matcher instance = INSTANCE.matcher(text);
-        if (instance.matches()) {
+        if (instance.matches() && isPort(instance.group(4))) {
             return new ParsedSentinelEvent(
                     event,
                     instance.group(1),
@@ -30,7 +30,7 @@ public record ParsedSentinelEvent(String event, String type, Optional<NodeAddres
                     instance.group(6) == null ? "" : instance.group(6));
         }
         Matcher changed = SWITCH.matcher(text);
-        return changed.matches() && event.equals("+switch-master")
+        return changed.matches() && isPort(changed.group(3)) && event.equals("+switch-master")
                 ? new ParsedSentinelEvent(
                         event, "master", Optional.of(address(changed.group(2), changed.group(3))), changed.group(1))
                 : new ParsedSentinelEvent(event, "", Optional.empty(), text);
@@ -38,7 +38,15 @@ public record ParsedSentinelEvent(String event, String type, Optional<NodeAddres
 
     /** The master that the text of an event names after {@code @}; empty if it names none. */
     public static Optional<NodeAddress> masterIn(String text) {
-        return MASTER.matcher(text).results().findFirst().map(found -> address(found.group(1), found.group(2)));
+        return MASTER.matcher(text)
+                .results()
+                .findFirst()
+                .filter(found -> isPort(found.group(2)))
+                .map(found -> address(found.group(1), found.group(2)));
+    }
+
+    private static boolean isPort(String digits) {
+        return Integer.parseInt(digits) <= 0xffff;
     }
 
     private static NodeAddress address(String host, String port) {

@@ -1,6 +1,7 @@
 package org.clusterarium.model.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -8,8 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.LineReader;
 import org.clusterarium.model.text.LineWriter;
+import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.text.TextLimits;
 import org.clusterarium.model.topology.NodeId;
@@ -66,4 +69,24 @@ class ReasonTest {
         assertThat(Reason.of(MoveObstacle.SLOTS_FAILED, "user:{1}", "$1").text())
                 .contains("user:{1}", "$1");
     }
+
+    @Test
+    void factsThatAreNestedTooDeeplyAreRefused() throws IOException {
+        Object facts = "deep";
+        for (int level = 0; level < InputLimit.NESTING.count(); level++) {
+            facts = List.of(facts);
+        }
+        StringBuilder text = new StringBuilder();
+        RecordCodec<Nested> codec = new RecordCodec<>(Nested.class);
+        codec.write(new Nested(facts), new LineWriter(text, false).begin(""));
+        LineReader lines =
+                new LineReader("Journal", new StringReader(text.toString()), TextLimits.of(InputLimit.JOURNAL_LINES));
+        assertThat(lines.nextLine()).isTrue();
+
+        assertThatExceptionOfType(MalformedTextException.class)
+                .isThrownBy(() -> codec.read(lines))
+                .withMessageContaining(InputLimit.NESTING.rule());
+    }
+
+    public record Nested(Object facts) {}
 }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
@@ -34,7 +35,7 @@ public record ReplicationTwin(
     /** The option of Sentinels with the time after which a master that does not answer is down. */
     public static final String DOWN_AFTER = "down-after-milliseconds";
 
-    private static final int MAX_NODES = 1_000;
+    private static final int MAX_NODES = InputLimit.SIMULATION_NODES.count();
 
     /**
      * A server with keys.

@@ -3,6 +3,7 @@ package org.clusterarium.simulator.twin;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
@@ -12,7 +13,7 @@ public final class ScenarioText {
     private static final String NAME = "Simulation";
     /** Format 2 has power cuts, and the quorum of a new lab. */
     private static final RecordFile<Scenario> FILE =
-            new RecordFile<>(NAME, Scenario.class, new TextLimits(1_000_000, 1_000_000, 5_000), 2);
+            new RecordFile<>(NAME, Scenario.class, TextLimits.withNumberedNodes(InputLimit.SIMULATION_LINES), 2);
 
     private ScenarioText() {}
 

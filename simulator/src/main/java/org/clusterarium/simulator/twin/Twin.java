@@ -19,6 +19,7 @@ import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -44,7 +45,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
     public static final String NODE_TIMEOUT = "cluster-node-timeout";
 
     private static final long DEFAULT_TIMEOUT_MILLIS = 15_000;
-    private static final int MAX_MEMBERS = 1_000;
+    private static final int MAX_MEMBERS = InputLimit.SIMULATION_NODES.count();
 
     /**
      * A node.

@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.views.formula.Formula.Kind;
 import org.clusterarium.views.formula.Formula.Symbol;
 
 /** Parses one TeX formula from left to right. */
 final class FormulaReader {
-    private static final int MAX_LENGTH = 1_000;
-    private static final int MAX_DEPTH = 20;
+    private static final int MAX_LENGTH = InputLimit.FORMULA_LENGTH.count();
+    private static final int MAX_DEPTH = InputLimit.FORMULA_NESTING.count();
     private static final Map<String, Symbol> COMMANDS = commands();
 
     private final String tex;
@@ -71,7 +72,7 @@ final class FormulaReader {
     private Formula part(boolean takesAllDigits) {
         require(hasMore(), "The formula ends too early");
         depth++;
-        require(depth <= MAX_DEPTH, "The formula is nested too deeply");
+        require(depth <= MAX_DEPTH, "The formula is nested too deeply: the limit is " + MAX_DEPTH + " levels");
         int first = tex.codePointAt(at);
         at += Character.charCount(first);
         Formula part = switch (first) {

@@ -30,6 +30,8 @@ final class FieldWriter {
     /** The most peers without a bus link that are named; the gossip matrix shows all. */
     private static final int MAX_NAMED = 8;
 
+    private static final int MAX_RANGES = 20;
+
     private final Messages messages;
     private final Quantities quantities;
     private final ToLongFunction<NodeId> memoryLimits;
@@ -99,7 +101,10 @@ final class FieldWriter {
     }
 
     private static String ranges(SlotSet slots) {
-        return slots.ranges().stream().map(SlotRange::toString).collect(Collectors.joining(", "));
+        return slots.ranges().stream()
+                .limit(MAX_RANGES)
+                .map(SlotRange::toString)
+                .collect(Collectors.joining(", ", "", slots.ranges().size() > MAX_RANGES ? ", …" : ""));
     }
 
     private void addIdentity(List<Field> fields, ClusterNode node, DeploymentSnapshot snapshot) {

@@ -1,12 +1,13 @@
 package org.clusterarium.views.lesson;
 
 import java.io.IOException;
+import org.clusterarium.model.text.InputLimit;
 
 /** Port to the folder of a lesson, from which its images are read. */
 @FunctionalInterface
 public interface LessonImages {
     /** The most bytes of one image, and of all images of a lesson together. */
-    int MAX_BYTES = 10 << 20;
+    int MAX_BYTES = Math.toIntExact(InputLimit.LESSON_IMAGES.bytes());
 
     /** The images of a lesson that was not loaded from a file: there are none. */
     LessonImages NONE = name -> {

@@ -24,6 +24,7 @@ import org.clusterarium.model.lesson.Experiment;
 import org.clusterarium.model.lesson.ExperimentProblem;
 import org.clusterarium.model.lesson.Mistake;
 import org.clusterarium.model.lesson.PictureChoice;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.PlainText;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.views.lesson.Lesson.Block;
@@ -50,12 +51,17 @@ import org.commonmark.parser.Parser;
  * blocks. The form is described for teachers in {@code docs/lessons.md}.
  */
 public final class LessonReader {
-    static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
+    static final List<Extension> EXTENSIONS = List.of(
+            TablesExtension.builder().maxCells(InputLimit.LESSON_CELLS.count()).build());
 
     private static final Parser PARSER = Parser.builder()
             .extensions(EXTENSIONS)
             .customInlineContentParserFactory(new FormulaNode.Finder())
             .includeSourceSpans(IncludeSourceSpans.BLOCKS)
+            // the parser takes what is deeper for text; these bounds keep its stack small, and still let us see the
+            // excess
+            .maxOpenBlockParsers(2 * InputLimit.LESSON_NESTING.count())
+            .maxInlineNesting(2 * InputLimit.LESSON_NESTING.count())
             .build();
     private static final Pattern CHOICE = Pattern.compile("\\[\\(([ xX])\\)]\\s+(.+)");
     private static final String EXPERIMENT = "experiment";
@@ -100,10 +106,18 @@ public final class LessonReader {
     public static Lesson read(String source, LessonImages folder) {
         String text = PlainText.lines(source.replace("\r\n", "\n").replace('\r', '\n'));
         LessonReader reader = new LessonReader(text, folder);
-        for (Node node = PARSER.parse(text).getFirstChild(); node != null; node = node.getNext()) {
+        for (Node node = parse(text).getFirstChild(); node != null; node = node.getNext()) {
             reader.take(node);
         }
         return reader.lesson();
+    }
+
+    private static Node parse(String text) {
+        try {
+            return PARSER.parse(text);
+        } catch (IllegalArgumentException tooManyCells) {
+            throw beyond(InputLimit.LESSON_CELLS, 1);
+        }
     }
 
     private void take(Node node) {
@@ -112,6 +126,7 @@ public final class LessonReader {
             case Heading heading when heading.getLevel() == 1 -> title = plain(heading);
             case Heading heading -> {
                 endPage();
+                requireWithin(InputLimit.LESSON_PAGES, pages.size() + 1, line(heading));
                 page = plain(heading);
             }
             case FencedCodeBlock code
@@ -124,7 +139,7 @@ public final class LessonReader {
             case Paragraph paragraph
             when CHOICE.matcher(lines.get(line(paragraph) - 1)).find() -> blocks.add(question(paragraph));
             default -> {
-                prepare(node, line(node));
+                prepare(node, line(node), 0);
                 blocks.add(new Lesson.Prose(node));
             }
         }
@@ -138,7 +153,8 @@ public final class LessonReader {
     }
 
     /** Embeds images and checks formulas now, so that the author learns the line of a mistake. */
-    private void prepare(Node node, int line) {
+    private void prepare(Node node, int line, int depth) {
+        requireWithin(InputLimit.LESSON_NESTING, depth, line);
         try {
             if (node instanceof Image image) {
                 image.setDestination(images.embed(image.getDestination()));
@@ -149,8 +165,18 @@ public final class LessonReader {
             throw new ExperimentProblem(line, Mistake.OTHER, String.valueOf(wrong.getMessage()));
         }
         for (Node part = node.getFirstChild(); part != null; part = part.getNext()) {
-            prepare(part, part.getSourceSpans().isEmpty() ? line : line(part));
+            prepare(part, part.getSourceSpans().isEmpty() ? line : line(part), depth + 1);
         }
+    }
+
+    private static void requireWithin(InputLimit limit, int found, int line) {
+        if (found > limit.count()) {
+            throw beyond(limit, line);
+        }
+    }
+
+    private static ExperimentProblem beyond(InputLimit limit, int line) {
+        return new ExperimentProblem(line, Mistake.OTHER, "The lesson was refused: " + limit.rule());
     }
 
     private static int line(Node node) {
@@ -292,7 +318,7 @@ public final class LessonReader {
     static final class ImageEmbedder {
         private static final List<String> FORMATS = List.of("png", "jpeg", "gif");
         /** A small file can unpack to gigabytes. */
-        private static final long MAX_PIXELS = 40_000_000;
+        private static final long MAX_PIXELS = InputLimit.LESSON_PIXELS.count() * 1_000_000L;
 
         private final LessonImages folder;
         private long bytes;
@@ -311,7 +337,7 @@ public final class LessonReader {
                 byte[] content = folder.read(name);
                 bytes += content.length;
                 if (bytes > LessonImages.MAX_BYTES) {
-                    throw new IOException("the images of a lesson have at most 10 MB together");
+                    throw new IOException(InputLimit.LESSON_IMAGES.rule());
                 }
                 return "data:image/" + format(content) + ";base64,"
                         + Base64.getEncoder().encodeToString(content);
@@ -340,7 +366,7 @@ public final class LessonReader {
                     reader.dispose();
                 }
                 if (pixels > MAX_PIXELS) {
-                    throw new IOException("the images of a lesson have at most 40 million pixels together");
+                    throw new IOException(InputLimit.LESSON_PIXELS.rule());
                 }
                 return format;
             }

@@ -7,7 +7,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +45,7 @@ public final class IncidentWords {
     private final Quantities quantities;
     private final ChangeSentences changes;
     private final ZoneId zone;
+    private final Map<String, DateTimeFormatter> formats = new ConcurrentHashMap<>();
 
     /**
      * A sentence of a report.
@@ -63,8 +66,9 @@ public final class IncidentWords {
 
     /** A sentence for each fact, in order of time. */
     public List<Line> lines(Incident incident) {
+        NodeNaming names = names(incident);
         return incident.facts().stream()
-                .map(fact -> new Line(fact.timeMicros(), sentence(incident, fact)))
+                .map(fact -> new Line(fact.timeMicros(), sentence(incident, fact, names)))
                 .toList();
     }
 
@@ -116,11 +120,11 @@ public final class IncidentWords {
         return Stream.of(
                         Stream.of(causes(incident, from), first.stream(), rest)
                                 .flatMap(Function.identity())
-                                .map(fact -> sentence(incident, fact)),
+                                .map(fact -> sentence(incident, fact, names(incident))),
                         outages(incident).stream(),
                         change
                                 .filter(fact -> isLongBefore(fact, incident))
-                                .map(fact -> sentence(incident, fact))
+                                .map(fact -> sentence(incident, fact, names(incident)))
                                 .stream(),
                         lossAnswers(incident))
                 .flatMap(Function.identity())
@@ -147,7 +151,7 @@ public final class IncidentWords {
     private Stream<String> lossAnswers(Incident incident) {
         return incident.facts().stream()
                 .filter(IncidentFact.LossAnswer.class::isInstance)
-                .map(fact -> sentence(incident, fact));
+                .map(fact -> sentence(incident, fact, names(incident)));
     }
 
     private static boolean isAlwaysTold(IncidentFact fact, Incident incident, long fromMicros, long refusals) {
@@ -382,8 +386,7 @@ public final class IncidentWords {
         return ShortNames.of(incident.addresses());
     }
 
-    private String sentence(Incident incident, IncidentFact fact) {
-        NodeNaming name = names(incident);
+    private String sentence(Incident incident, IncidentFact fact, NodeNaming name) {
         return switch (fact) {
             case IncidentFact.MasterFailed f
             when incident.hangMicros(f).isPresent() ->
@@ -485,7 +488,8 @@ public final class IncidentWords {
     }
 
     private String format(String pattern, long micros) {
-        return DateTimeFormatter.ofPattern(texts.get(pattern), texts.locale()).format(at(micros));
+        return formats.computeIfAbsent(pattern, key -> DateTimeFormatter.ofPattern(texts.get(key), texts.locale()))
+                .format(at(micros));
     }
 
     private ZonedDateTime at(long micros) {

@@ -4,6 +4,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import org.clusterarium.model.serverlog.LogGap;
+import org.clusterarium.model.text.InputLimit;
 
 /** Describes the gaps in a set of server logs, such as missing logs, unknown slots or skewed clocks. */
 public final class LogGapWords {
@@ -25,6 +26,8 @@ public final class LogGapWords {
             case LogGap.FileMissing(var file) -> messages.get("fileMissing", file);
             case LogGap.FileUnreadable(var file, var reason) -> messages.get("fileUnreadable", file, reason);
             case LogGap.FileDamaged(var file) -> messages.get("fileDamaged", file);
+            case LogGap.LineTooLong(var file, var line) ->
+                messages.get("lineTooLong", file + ":" + line, InputLimit.LINE.count());
             case LogGap.FileForeign(var file) -> messages.get("fileForeign", file);
             case LogGap.ServersUnnamed(var file) -> messages.get("serversUnnamed", file);
             case LogGap.NodeLineBroken(var line) -> messages.get("nodeLineBroken", line.file() + ":" + line.line());

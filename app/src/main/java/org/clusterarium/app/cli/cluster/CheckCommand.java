@@ -44,6 +44,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.ShortNames;
 import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.words.FindingWords;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -162,6 +163,7 @@ public final class CheckCommand extends ServerCommand {
             NodeAddress address,
             String role,
             int slots,
+            Optional<SlotSet> ranges,
             @JsonInclude OptionalLong keys,
             boolean answers,
             Optional<NodeId> master,
@@ -169,6 +171,8 @@ public final class CheckCommand extends ServerCommand {
 
     /** The nodes with their slots and keys, in the words of redis-cli where it has them. */
     private static final class NodeList {
+        private static final int MAX_RANGES = 20;
+
         private final Session session;
         private final ClusterTopology topology;
         private final Map<NodeId, NodeObservation> byId = new LinkedHashMap<>();
@@ -248,7 +252,12 @@ public final class CheckCommand extends ServerCommand {
         }
 
         private static String ranges(ClusterNode master) {
-            return master.slots().ranges().stream().map(SlotRange::toString).collect(Collectors.joining(", "));
+            List<SlotRange> all = master.slots().ranges();
+            String listed =
+                    all.stream().limit(MAX_RANGES).map(SlotRange::toString).collect(Collectors.joining(", "));
+            return all.size() <= MAX_RANGES
+                    ? listed
+                    : listed + " and " + Counted.of(all.size() - MAX_RANGES, "more range") + " (--json lists all)";
         }
 
         /** Prints a warning with the ACL command to fix it if the user may not read INFO, and so sees no key counts. */
@@ -292,6 +301,7 @@ public final class CheckCommand extends ServerCommand {
                     node.address(),
                     node.isMaster() ? "master" : "replica",
                     node.slots().size(),
+                    Optional.of(node.slots()).filter(slots -> !slots.isEmpty()),
                     keys(node),
                     version.isPresent(),
                     node.masterId(),

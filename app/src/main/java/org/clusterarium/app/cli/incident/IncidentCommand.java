@@ -12,11 +12,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.cli.base.BaseCommand;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.base.NameChoice;
+import org.clusterarium.app.cli.base.ProgressNotes;
 import org.clusterarium.app.collector.IncidentDocument;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.history.CollectorHistory;
@@ -78,7 +81,11 @@ public abstract class IncidentCommand extends BaseCommand {
                         .including(new PastOperations(environment.journals()));
                 Tunnel tunnel = source.ssh().enabled() ? environment.ssh(source.ssh(), "") : Tunnel.NONE) {
             History history = source.isLocal() ? local : new CollectorHistory(source, tunnel, List::of);
-            return printIncidents(read(history, days), history);
+            List<Map.Entry<String, Incident>> found;
+            try (ProgressNotes _ = new ProgressNotes(console, "Reading the history.")) {
+                found = read(history, days);
+            }
+            return printIncidents(found, history);
         }
     }
 
@@ -156,6 +163,9 @@ public abstract class IncidentCommand extends BaseCommand {
             name = "list",
             description = "Lists the incidents and changes that the window or clusterarium watch has recorded.")
     public static final class ListAll extends IncidentCommand {
+        /** Earlier incidents are only counted. The JSON answer has all. */
+        private static final int MAX_LISTED = 200;
+
         @Option(
                 names = "--days",
                 paramLabel = "N",
@@ -182,6 +192,7 @@ public abstract class IncidentCommand extends BaseCommand {
                         + " recorded in the last " + period + ".");
                 Stream.concat(
                                 found.stream()
+                                        .limit(MAX_LISTED)
                                         .map(one -> Map.entry(
                                                 one.getValue().headlineMicros(),
                                                 heading(one) + "\n  " + words.summary(one.getValue()))),
@@ -192,8 +203,25 @@ public abstract class IncidentCommand extends BaseCommand {
                                                         + "  " + words.change(one.getValue(), NodeId::shortForm))))
                         .sorted(Map.Entry.<Long, String>comparingByKey().reversed())
                         .forEach(entry -> ("\n" + entry.getValue()).lines().forEach(out::println));
+                printEarlier(found.subList(Math.min(MAX_LISTED, found.size()), found.size()));
             });
             return 0;
+        }
+
+        private void printEarlier(List<Map.Entry<String, Incident>> earlier) {
+            if (earlier.isEmpty()) {
+                return;
+            }
+            console.println("");
+            console.println("… and " + Counted.of(earlier.size(), "earlier incident") + ", since "
+                    + words.dateAndTime(earlier.getLast().getValue().startMicros()) + ". --json lists all.");
+            earlier.stream()
+                    .collect(Collectors.groupingBy(
+                            Map.Entry::getKey,
+                            TreeMap::new,
+                            Collectors.groupingBy(one -> one.getValue().worst(), TreeMap::new, Collectors.counting())))
+                    .forEach((name, counts) -> counts.forEach((state, count) -> console.println(
+                            "  " + name + "  " + words.state(state) + ": " + Counted.of(count, "incident"))));
         }
     }
 

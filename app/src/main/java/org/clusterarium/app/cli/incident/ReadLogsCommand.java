@@ -9,8 +9,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.app.cli.base.BaseCommand;
 import org.clusterarium.app.cli.base.Counted;
+import org.clusterarium.app.cli.base.ProgressNotes;
 import org.clusterarium.app.engine.storage.RecordingStore;
 import org.clusterarium.app.logs.LogFiles;
 import org.clusterarium.model.serverlog.Claim;
@@ -40,7 +42,7 @@ public final class ReadLogsCommand extends BaseCommand {
     /** Milder incidents get only their headline. */
     private static final int MAX_INCIDENTS_IN_FULL = 5;
 
-    /** Most paragraphs, and most lines of evidence, for one incident. The JSON answer has all. */
+    /** Most stories, and most paragraphs and lines of evidence for one of them. The JSON answer has all. */
     private static final int MAX_LINES = 40;
 
     private static final int MAX_QUOTE_LENGTH = 140;
@@ -64,7 +66,10 @@ public final class ReadLogsCommand extends BaseCommand {
     @Override
     protected int run() throws IOException {
         ZoneId zone = zoneName.map(this::zone).orElseGet(ZoneId::systemDefault);
-        LogFiles read = LogFiles.read(files, zone);
+        LogFiles read;
+        try (ProgressNotes notes = new ProgressNotes(console, "Looking for log files.")) {
+            read = LogFiles.read(files, zone, lines -> notes.tell(lines + " lines read so far."));
+        }
         LogGapWords gapWords = new LogGapWords(Locale.ENGLISH, zone);
         read.complaints().stream().map(gapWords::of).forEach(console::warn);
         if (read.files().isEmpty()) {
@@ -72,9 +77,12 @@ public final class ReadLogsCommand extends BaseCommand {
         }
         String name =
                 String.valueOf(files.getFirst().toAbsolutePath().normalize().getFileName());
-        LogReport report = LogReading.read(name, read.files());
-        if (out.isPresent()) {
-            RecordingStore.save(report.recording(), out.get());
+        LogReport report;
+        try (ProgressNotes _ = new ProgressNotes(console, "All lines are read. Looking for incidents.")) {
+            report = LogReading.read(name, read.files());
+            if (out.isPresent()) {
+                RecordingStore.save(report.recording(), out.get());
+            }
         }
         List<String> gaps = report.gaps().stream().map(gapWords::of).toList();
         console.printResult(
@@ -99,24 +107,58 @@ public final class ReadLogsCommand extends BaseCommand {
         if (incidents.isEmpty()) {
             console.println(words.none());
         }
-        for (int i = 0; i < incidents.size(); i++) {
-            LogIncident incident = incidents.get(i);
-            console.println(words.headline(incident));
-            String place = incidents.size() == 1
-                    ? ""
-                    : "This is incident " + (i + 1) + " of " + incidents.size() + ", the worst first. ";
-            // events that overlap are one incident, and the headline is about the worst of them
-            String subject = incident.outcomes().size() == 1 ? "It" : "The first of these events";
-            boolean isInFull = i < MAX_INCIDENTS_IN_FULL;
-            printAtMost(isInFull ? words.details(incident, zone) : List.of());
-            console.println(place + subject + " began at " + time(incident.startMicros(), zone)
-                    + (isInFull ? ". The evidence:" : "."));
-            printAtMost(incident.evidence().stream()
-                    .filter(any -> isInFull)
-                    .map(line -> evidence(line, zone))
-                    .toList());
+        List<Repeated> stories = Repeated.fold(
+                incidents.stream().map(one -> one.outcomes().getFirst()).toList());
+        for (int i = 0; i < Math.min(stories.size(), MAX_LINES); i++) {
+            printStory(incidents, stories.get(i), i < MAX_INCIDENTS_IN_FULL, zone);
+        }
+        long untold =
+                stories.stream().skip(MAX_LINES).mapToLong(Repeated::times).sum();
+        if (untold > 0) {
+            console.println("… and " + Counted.of(untold, "milder incident") + ". --json lists all.");
             console.println("");
         }
+    }
+
+    private void printStory(List<LogIncident> incidents, Repeated story, boolean isInFull, ZoneId zone) {
+        LogIncident incident = incidents.get(story.index());
+        console.println(words.headline(incident));
+        if (story.times() > 1) {
+            console.println("The logs have " + Counted.of(story.times(), "such incident") + period(story, zone));
+        }
+        String place = incidents.size() == 1
+                ? ""
+                : "This is incident " + (story.index() + 1) + " of " + incidents.size() + ", the worst first. ";
+        // events that overlap are one incident, and the headline is about the worst of them
+        String subject = incident.outcomes().size() == 1 ? "It" : "The first of these events";
+        printAtMost(isInFull ? details(incident, zone) : List.of());
+        console.println(place + subject + " began at " + time(incident.startMicros(), zone)
+                + (isInFull ? ". The evidence:" : "."));
+        printAtMost(incident.evidence().stream()
+                .filter(any -> isInFull)
+                .map(line -> evidence(line, zone))
+                .toList());
+        console.println("");
+    }
+
+    /** The paragraphs about an incident. An event that repeats within it, as in a crash loop, is told once and then counted. */
+    private List<String> details(LogIncident incident, ZoneId zone) {
+        List<LogIncident.Outcome> all = incident.outcomes();
+        List<Repeated> events = Repeated.fold(all);
+        LogIncident once = new LogIncident(
+                incident.startMicros(),
+                events.stream().map(event -> all.get(event.index())).toList(),
+                List.of());
+        Stream<String> counts = events.stream()
+                .filter(event -> event.times() > 1)
+                .map(event -> words.of(all.get(event.index()).result()) + " This happened "
+                        + Counted.of(event.times(), "time") + period(event, zone));
+        return Stream.concat(words.details(once, zone).stream(), counts).toList();
+    }
+
+    private static String period(Repeated story, ZoneId zone) {
+        return ", from " + time(story.startMicros().getMin(), zone) + " to "
+                + time(story.startMicros().getMax(), zone) + ". --json lists all.";
     }
 
     private void printAtMost(List<String> lines) {

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.app.engine.storage.OwnerOnly;
+import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
@@ -19,6 +20,7 @@ import org.clusterarium.model.key.KeyProblem;
 import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.keyspace.KeyType;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.ShellText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -220,7 +222,7 @@ public final class EditKeyCommand extends KeyCommand {
         if (changes.name != null) {
             return new KeyChange.Rename(changes.name);
         } else if (changes.value != null) {
-            return put(service, details, Optional.of(Files.readAllBytes(changes.value)));
+            return put(service, details, Optional.of(TextFiles.bytes(changes.value, InputLimit.VALUE_FILE)));
         } else if (changes.copy != null) {
             return restored(changes.copy);
         } else if (changes.delete) {
@@ -233,7 +235,7 @@ public final class EditKeyCommand extends KeyCommand {
     }
 
     private static KeyChange restored(Path file) throws IOException {
-        Optional<Copy> saved = Json.read(file, Copy.class);
+        Optional<Copy> saved = Json.read(file, InputLimit.KEY_COPY, Copy.class);
         byte[] dump = saved.map(Copy::dump).orElse(null);
         if (dump == null) {
             throw new IOException(file

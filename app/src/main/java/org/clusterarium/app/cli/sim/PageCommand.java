@@ -16,6 +16,7 @@ import org.clusterarium.app.page.LessonGallery;
 import org.clusterarium.app.page.LessonPage;
 import org.clusterarium.app.page.WebPage;
 import org.clusterarium.model.lesson.ExperimentProblem;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.views.lesson.Lesson;
 import org.clusterarium.views.lesson.LessonCatalog;
@@ -101,7 +102,7 @@ public final class PageCommand extends SimulationCommand {
 
         private static LessonPage read(Path file) throws IOException {
             try {
-                Lesson lesson = LessonReader.read(TextFiles.read(file), new LessonFolder(file));
+                Lesson lesson = LessonReader.read(TextFiles.read(file, InputLimit.LESSON_SIZE), new LessonFolder(file));
                 return new LessonPage(String.valueOf(file.getFileName()).replaceFirst("\\.md$", ""), lesson, lesson);
             } catch (ExperimentProblem wrong) {
                 throw new IOException(file + ", line " + wrong.line() + ": " + wrong.getMessage(), wrong);

@@ -33,6 +33,8 @@ import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.recording.Recording;
+import org.clusterarium.model.text.InputLimit;
+import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -101,7 +103,11 @@ public abstract class SimulationCommand extends ServerCommand {
                     ? RunCopy.of(recording.timeline(), copy)
                     : copy.apply(recording.timeline().snapshotAt(recording.toMicros()));
         }
-        return ScenarioText.read(TextFiles.read(file));
+        try {
+            return ScenarioText.read(TextFiles.read(file, InputLimit.SIMULATION_SIZE));
+        } catch (MalformedTextException e) {
+            throw e.in(text);
+        }
     }
 
     private static Scenario copy(Session session) {

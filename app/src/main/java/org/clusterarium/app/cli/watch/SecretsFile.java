@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.clusterarium.app.engine.storage.OwnerOnly;
 import org.clusterarium.app.engine.storage.PasswordFile;
 import org.clusterarium.app.engine.storage.TextFiles;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.ShellText;
 
 /**
@@ -51,7 +52,8 @@ final class SecretsFile {
         Map<String, String> values = new HashMap<>();
         if (file.isPresent()) {
             requirePrivate(file.get(), environment);
-            List<String> lines = TextFiles.read(file.get()).lines().toList();
+            List<String> lines =
+                    TextFiles.read(file.get(), InputLimit.SECRET_FILE).lines().toList();
             for (int i = 0; i < lines.size(); i++) {
                 Matcher line = LINE.matcher(lines.get(i));
                 if (line.matches() && !line.group().startsWith("#")) {

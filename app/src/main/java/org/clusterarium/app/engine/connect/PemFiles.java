@@ -28,11 +28,10 @@ import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.text.InputLimit;
 
 /** Reads certificates and private keys from PEM files. Each failure is a {@link TroubleKind#TLS_FILE} that names the file and the cause. */
 final class PemFiles {
-    /** The bundle of all public authorities has a quarter of this. */
-    private static final long MAX_BYTES = 1 << 20;
 
     private PemFiles() {}
 
@@ -114,12 +113,14 @@ final class PemFiles {
     private static List<PemObject> blocks(Source source) throws TroubleException {
         String file = source.file();
         File place = new File(file);
-        if (source.text().isEmpty() && (!place.isFile() || place.length() > MAX_BYTES)) {
-            throw unusable(file, place.isFile() ? "is larger than 1 MB" : "is no file");
+        if (source.text().isEmpty() && (!place.isFile() || place.length() > InputLimit.SECRET_FILE.bytes())) {
+            throw unusable(file, place.isFile() ? "is larger than " + InputLimit.SECRET_FILE.amount() : "is no file");
         }
         try {
             // a terminal or a chat indents and pads the lines
-            String text = (source.text().isPresent() ? source.text().get() : TextFiles.read(place.toPath()))
+            String text = (source.text().isPresent()
+                            ? source.text().get()
+                            : TextFiles.read(place.toPath(), InputLimit.SECRET_FILE))
                     .lines()
                     .map(String::strip)
                     .collect(Collectors.joining("\n"));

@@ -21,6 +21,7 @@ import org.clusterarium.model.history.Point;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
@@ -34,7 +35,7 @@ public final class CollectorHistory implements History {
 
     public static final String PATH = "/history";
 
-    private static final TextLimits LIMITS = new TextLimits(300_000, 3_000_000, 5_000);
+    private static final TextLimits LIMITS = TextLimits.withNumberedNodes(InputLimit.RECORDING_LINES);
     private static final RecordFile<Question> QUESTIONS = new RecordFile<>("Question", Question.class, LIMITS);
     private static final RecordFile<Answer> ANSWERS = new RecordFile<>("Answer", Answer.class, LIMITS, 2);
 

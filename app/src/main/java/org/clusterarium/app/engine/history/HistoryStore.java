@@ -33,6 +33,7 @@ import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.LineReader;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
@@ -45,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * nothing of the call was written, and it can be repeated.
  */
 public final class HistoryStore implements History, AutoCloseable {
-    private static final TextLimits LIMITS = new TextLimits(300_000, 1_000_000, 5_000);
+    private static final TextLimits LIMITS = TextLimits.withNumberedNodes(InputLimit.RECORDING_LINES);
 
     /** Format 2 has the stretches. */
     private static final RecordFile<DeploymentSnapshot> SNAPSHOTS =

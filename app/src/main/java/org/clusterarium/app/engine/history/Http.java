@@ -17,13 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.HttpProxies;
+import org.clusterarium.model.text.InputLimit;
 import org.jspecify.annotations.Nullable;
 
 /** Single HTTP requests with limits of time and size. Messages name only the host, because the rest of an address may be a token. */
 public final class Http {
     private static final int CONNECT_MILLIS = 5_000;
     private static final int READ_MILLIS = 30_000;
-    private static final int MAX_BYTES = 64 << 20;
+    private static final int MAX_BYTES = Math.toIntExact(InputLimit.HTTP_ANSWER.bytes());
     private static final int MAX_ERROR_BYTES = 4_096;
     private static final int SUCCESS = 2;
 
@@ -90,7 +91,7 @@ public final class Http {
             try (InputStream in = connection.getInputStream()) {
                 byte[] answer = in.readNBytes(MAX_BYTES);
                 if (in.read() >= 0) {
-                    throw new IOException("the answer is too long");
+                    throw new IOException("the answer is too long: the limit is " + InputLimit.HTTP_ANSWER.amount());
                 }
                 return new String(answer, StandardCharsets.UTF_8);
             }

@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.key;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.clusterarium.model.text.InputLimit;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessagePackException;
 import org.msgpack.core.MessageUnpacker;
@@ -12,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Shows MessagePack as a tree. It reads element by element and trusts no declared size, because strangers can write values into a server. */
 final class MessagePackValue {
-    private static final int MAX_DEPTH = 100;
+    private static final int MAX_DEPTH = InputLimit.NESTING.count();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private final MessageUnpacker in;

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.text.InputLimit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -20,7 +21,7 @@ import tools.jackson.databind.node.StringNode;
  * object: strangers can write values into a server.
  */
 final class SerializedObject implements ObjectStreamConstants {
-    private static final int MAX_DEPTH = 100;
+    private static final int MAX_DEPTH = InputLimit.NESTING.count();
     /** Maximum length of a string that is repeated for each back reference. A long string with many references would fill the memory. */
     private static final int MAX_REPEATED_LENGTH = 100;
 

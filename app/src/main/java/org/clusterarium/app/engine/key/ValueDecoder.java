@@ -13,6 +13,7 @@ import java.util.zip.GZIPInputStream;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.key.KeyContent.Form;
 import org.clusterarium.model.key.KeyContent.Value;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.KeyName;
 import org.clusterarium.model.text.PlainText;
 import tools.jackson.core.JacksonException;
@@ -22,7 +23,7 @@ import tools.jackson.databind.ObjectMapper;
 /** Decodes values that applications have compressed or serialised, for display. It creates none of their objects, and limits the unpacked size. */
 final class ValueDecoder {
     /** Maximum unpacked size in bytes. A small compressed value can unpack to gigabytes. */
-    static final int MAX_UNPACKED = 1 << 20;
+    static final int MAX_UNPACKED = Math.toIntExact(InputLimit.UNPACKED_VALUE.bytes());
 
     private static final int MAX_BINARY = 1 << 10;
     private static final int MAX_LAYERS = 3;

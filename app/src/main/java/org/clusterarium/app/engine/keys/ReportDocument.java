@@ -13,6 +13,7 @@ import org.clusterarium.model.keyspace.KeyInventory;
 import org.clusterarium.model.keyspace.KeyReport;
 import org.clusterarium.model.keyspace.KeySource;
 import org.clusterarium.model.keyspace.LargeKey;
+import org.clusterarium.model.text.InputLimit;
 
 /** A report on keys as JSON, which can be read again to compare it with a later one. */
 public record ReportDocument(
@@ -60,7 +61,7 @@ public record ReportDocument(
      * @throws IOException if the file cannot be read, or is no report
      */
     public static KeyReport read(Path file) throws IOException {
-        ReportDocument saved = Json.read(file, ReportDocument.class)
+        ReportDocument saved = Json.read(file, InputLimit.REPORT_FILE, ReportDocument.class)
                 .orElseThrow(() -> new IOException(file + " is neither an RDB file nor a report on keys"));
         if (Stream.of(saved.types, saved.prefixes, saved.sizes, saved.lifetimes, saved.slots)
                 .anyMatch(Objects::isNull)) {

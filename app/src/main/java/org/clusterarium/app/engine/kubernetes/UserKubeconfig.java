@@ -14,6 +14,7 @@ import org.clusterarium.model.deployment.Trouble.TroubleException;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.kubernetes.Kubeconfig;
 import org.clusterarium.model.kubernetes.Workload;
+import org.clusterarium.model.text.InputLimit;
 
 /** The kubeconfig files of the user, found as kubectl finds them. The client library is loaded only when one of them is read. */
 public final class UserKubeconfig implements Kubeconfig {
@@ -58,11 +59,17 @@ public final class UserKubeconfig implements Kubeconfig {
         return KubeClients.contexts(files());
     }
 
-    /** @throws TroubleException if there are none */
+    /** @throws TroubleException if there are none, or one is too large */
     List<File> files() throws TroubleException {
         if (!exists()) {
             throw new TroubleException(
                     TroubleKind.KUBE_FAILED, "there is no kubeconfig, neither in KUBECONFIG nor in ~/.kube/config");
+        }
+        for (File file : files) {
+            if (file.length() > InputLimit.SETTINGS_FILE.bytes()) {
+                throw new TroubleException(
+                        TroubleKind.KUBE_FAILED, file + " was refused: " + InputLimit.SETTINGS_FILE.rule());
+            }
         }
         return files;
     }

@@ -11,13 +11,14 @@ import org.clusterarium.app.engine.storage.AtomicFile;
 import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
 import org.slf4j.LoggerFactory;
 
 /** Reads, writes, lists and deletes the files of a migration. They hold the user's data, so only the user may read them. */
 final class Folders {
-    private static final TextLimits LIMITS = new TextLimits(1 << 20, 100_000, 0);
+    private static final TextLimits LIMITS = TextLimits.of(InputLimit.PLAN_LINES);
 
     private Folders() {}
 

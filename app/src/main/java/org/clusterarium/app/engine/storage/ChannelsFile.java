@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.clusterarium.model.health.Notifications;
+import org.clusterarium.model.text.InputLimit;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -27,7 +28,7 @@ public final class ChannelsFile {
             return Notifications.Channels.DEFAULT;
         }
         try {
-            JsonNode json = Json.MAPPER.readTree(TextFiles.read(file));
+            JsonNode json = Json.MAPPER.readTree(TextFiles.read(file, InputLimit.SETTINGS_FILE));
             return new Notifications.Channels(
                     json.path("desktop").asBoolean(true),
                     json.path("webhook").asString(""),

@@ -7,12 +7,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -28,7 +32,12 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  */
 public final class Json {
     /** Has the defaults of Jackson 2, in which the order of fields and the names of constants became a stable format. */
-    static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults()
+    static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builderWithJackson2Defaults()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(InputLimit.JSON_NESTING.count())
+                            .build())
+                    .build())
+            .configureForJackson2()
             .addModule(new SimpleModule()
                     .addSerializer(NodeId.class, new AsText<>(NodeId::value))
                     .addSerializer(NodeAddress.class, new AsText<>(NodeAddress::hostAndPort))
@@ -57,12 +66,14 @@ public final class Json {
      *
      * @return empty if the file is not JSON of this type; the reason is not given, because it would quote the file
      */
-    public static <T> Optional<T> read(Path file, Class<T> type) throws IOException {
-        return TextFiles.read(file, text -> {
+    public static <T> Optional<T> read(Path file, InputLimit size, Class<T> type) throws IOException {
+        return TextFiles.read(file, size, text -> {
             try {
                 return Optional.ofNullable(MAPPER.readValue(text, type));
             } catch (JacksonIOException unreadable) {
                 throw unreadable.getCause();
+            } catch (StreamConstraintsException beyond) {
+                throw new IOException(file + " was refused: " + beyond.getOriginalMessage(), beyond);
             } catch (JacksonException other) {
                 return Optional.empty();
             }

@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.storage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import org.clusterarium.model.text.InputLimit;
 
 /** Passwords in files. A blank at either end can be a part of the password or the trace of an editor, so it stays, and the user is told. */
 public final class PasswordFile {
@@ -10,7 +11,7 @@ public final class PasswordFile {
 
     /** The first line that is not blank; empty if there is none. */
     public static String read(Path file, Consumer<String> warnings) throws IOException {
-        String password = TextFiles.read(file)
+        String password = TextFiles.read(file, InputLimit.SECRET_FILE)
                 .lines()
                 .filter(line -> !line.isBlank())
                 .findFirst()

@@ -9,6 +9,8 @@ import java.util.Optional;
 import org.apache.commons.io.input.SequenceReader;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.preview.SavedPlan;
+import org.clusterarium.model.text.InputLimit;
+import org.clusterarium.model.text.MalformedTextException;
 
 /** Plans as files. */
 public final class PlanStore {
@@ -38,6 +40,13 @@ public final class PlanStore {
         }
         // Pasting drops the last line end. A plan that is cut off is still refused: it counts its steps, and they are
         // not last.
-        return TextFiles.read(file, text -> SavedPlan.read(new SequenceReader(text, new StringReader("\n"))));
+        try {
+            return TextFiles.read(
+                    file,
+                    InputLimit.PLAN_SIZE,
+                    text -> SavedPlan.read(new SequenceReader(text, new StringReader("\n"))));
+        } catch (MalformedTextException e) {
+            throw e.in(file.toString());
+        }
     }
 }

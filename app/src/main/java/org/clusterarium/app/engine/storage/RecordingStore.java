@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.recording.RecordingCodec;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
@@ -44,7 +45,7 @@ public final class RecordingStore {
      */
     public static Recording load(Path file) throws IOException {
         try {
-            return TextFiles.read(file, RecordingCodec::read);
+            return TextFiles.read(file, InputLimit.RECORDING_SIZE, RecordingCodec::read);
         } catch (MalformedTextException e) {
             throw new IOException(file + " is not a recording that can be read: " + e.getMessage(), e);
         } catch (IOException e) {

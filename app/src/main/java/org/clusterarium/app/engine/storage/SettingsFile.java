@@ -9,10 +9,12 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.PlainText;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,8 +22,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class SettingsFile {
     /** Appended to the name of a file that could not be read. */
     static final String BAD_SUFFIX = ".bad";
-
-    private static final long LARGEST_BYTES = 1 << 20;
 
     private static final String CONNECTIONS = "connections";
     private static final String LAST_DEPLOYMENT = "lastDeployment";
@@ -132,13 +132,14 @@ public final class SettingsFile {
     }
 
     private ObjectNode tree() throws IOException {
-        if (Files.size(file) > LARGEST_BYTES) {
-            throw new IOException("larger than " + LARGEST_BYTES + " bytes");
-        }
+
         try {
-            if (Json.MAPPER.readTree(BusyFiles.retry(() -> TextFiles.read(file))) instanceof ObjectNode object) {
+            if (Json.MAPPER.readTree(BusyFiles.retry(() -> TextFiles.read(file, InputLimit.SETTINGS_FILE)))
+                    instanceof ObjectNode object) {
                 return object;
             }
+        } catch (StreamConstraintsException beyond) {
+            throw new IOException(beyond.getOriginalMessage(), beyond);
         } catch (JacksonException malformed) {
             TokenStreamLocation at = malformed.getLocation();
             throw new IOException(

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.Charsets;
 import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.BoundedInputStream;
+import org.clusterarium.model.text.InputLimit;
 
 /** Turns the bytes of users' files into text: UTF-8, or what a byte order mark names. Windows PowerShell 5 writes UTF-16 with such a mark. */
 public final class TextFiles {
@@ -26,10 +28,10 @@ public final class TextFiles {
     /**
      * The whole text of a file.
      *
-     * @throws IOException if the file cannot be read, or is in another encoding; the message then says so
+     * @throws IOException if the file cannot be read, is too large, or is in another encoding; the message then says so
      */
-    public static String read(Path file) throws IOException {
-        return read(file, reader -> {
+    public static String read(Path file, InputLimit size) throws IOException {
+        return read(file, size, reader -> {
             String text = reader.readAllAsString();
             // UTF-16 without its mark is valid UTF-8, with a NUL beside each letter
             if (text.indexOf(0) >= 0) {
@@ -39,13 +41,34 @@ public final class TextFiles {
         });
     }
 
-    /** As {@link #read(Path)}, for a file that may be too large to hold. */
-    public static <T> T read(Path file, Parser<T> parser) throws IOException {
-        try (InputStream bytes = Files.newInputStream(file)) {
+    /** As {@link #read(Path, InputLimit)}, for a file that may be too large to hold. */
+    public static <T> T read(Path file, InputLimit size, Parser<T> parser) throws IOException {
+        try (InputStream bytes = open(file, size)) {
             return parser.parse(decode(bytes, CodingErrorAction.REPORT));
         } catch (CharacterCodingException e) {
             throw new IOException(
                     file + " is not text in UTF-8, or in UTF-16 with a byte order mark. Save it as UTF-8.", e);
+        }
+    }
+
+    /** The bytes of a file. A file that is too large is refused at once; a pipe or a device when it passes the limit. */
+    public static InputStream open(Path file, InputLimit size) throws IOException {
+        if (Files.size(file) > size.bytes()) {
+            throw new IOException(size.refusal(file.toString()));
+        }
+        return BoundedInputStream.builder()
+                .setInputStream(Files.newInputStream(file))
+                .setMaxCount(size.bytes() + 1)
+                .setOnMaxCount((_, _) -> {
+                    throw new IOException(size.refusal(file.toString()));
+                })
+                .get();
+    }
+
+    /** All bytes of a file, within a limit as for {@link #open}. */
+    public static byte[] bytes(Path file, InputLimit size) throws IOException {
+        try (InputStream in = open(file, size)) {
+            return in.readAllBytes();
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.clusterarium.app.engine.history.HistoryStore;
 import org.clusterarium.app.engine.storage.RecordingStore;
@@ -20,6 +21,7 @@ import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
@@ -43,6 +45,34 @@ class IncidentCommandTest {
     @BeforeEach
     void useOwnFolders() {
         commands = new Commands(folder.resolve("settings"));
+    }
+
+    @Test
+    void aStoryThatRepeatsIsToldOnceAndJsonHasEachTime() throws IOException {
+        String start =
+                "1:C 04 Mar 2026 %1$02d:00:00.000 * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo%n1:M 04 Mar 2026 %1$02d:00:00.100 * Ready to accept connections%n";
+        String log = Files.write(
+                        folder.resolve("redis.log"),
+                        IntStream.rangeClosed(0, 20).mapToObj(start::formatted).toList())
+                .toString();
+
+        assertThat(commands.execute("incident", "read", log)).isZero();
+        assertThat(commands.out())
+                .containsOnlyOnce("This is incident")
+                .contains("The logs have 20 such incidents, from 2026-03-04 01:00:00.000 to 2026-03-04 20:00:00.000.");
+        assertThat(commands.execute("incident", "read", log, "--json")).isZero();
+        assertThat(commands.out().split("\"headline\"", -1)).hasSize(21);
+    }
+
+    @Test
+    void aLineThatIsTooLongIsLeftOutAndNamed() throws IOException {
+        Path log = Files.writeString(
+                folder.resolve("redis.log"),
+                "x".repeat(InputLimit.LINE.count() + 1) + "\n" + Files.readString(LOGS.resolve("redis-8.0/27025.log")));
+
+        assertThat(commands.execute("incident", "read", log.toString())).isZero();
+        assertThat(commands.err()).contains("2,000,000 characters", log + ":1.");
+        assertThat(commands.out()).contains("Failover election won");
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.clusterarium.model.serverlog.LogGap;
 import org.clusterarium.model.serverlog.LogIncident;
 import org.clusterarium.model.serverlog.LogReading;
 import org.clusterarium.model.serverlog.LogReport;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.views.lesson.Lesson;
@@ -80,7 +81,7 @@ class FilesSavedAgainTest {
         assertSame(
                 saving,
                 STORED.resolve("simulation.clusterarium-simulation"),
-                file -> ScenarioText.write(ScenarioText.read(TextFiles.read(file))));
+                file -> ScenarioText.write(ScenarioText.read(TextFiles.read(file, InputLimit.LESSON_SIZE))));
         assertSame(saving, STORED.resolve("failover.clusterarium"), file -> {
             StringBuilder text = new StringBuilder();
             RecordingCodec.write(RecordingStore.load(file), text);
@@ -95,7 +96,7 @@ class FilesSavedAgainTest {
                 saving,
                 Path.of("../views/src/main/resources/org/clusterarium/views/lesson/a-host-dies_zh_CN.md"),
                 file -> {
-                    Lesson lesson = LessonReader.read(TextFiles.read(file));
+                    Lesson lesson = LessonReader.read(TextFiles.read(file, InputLimit.LESSON_SIZE));
                     return List.of(
                             lesson.title(),
                             lesson.lab(),
@@ -203,7 +204,9 @@ class FilesSavedAgainTest {
     void utf16WithoutItsMarkIsNamedAsTheCause() throws IOException {
         Path file = Files.writeString(folder.resolve("password"), "secret\n", UTF_16LE);
 
-        assertThatIOException().isThrownBy(() -> TextFiles.read(file)).withMessageContaining("Save it as UTF-8");
+        assertThatIOException()
+                .isThrownBy(() -> TextFiles.read(file, InputLimit.LESSON_SIZE))
+                .withMessageContaining("Save it as UTF-8");
     }
 
     private void assertSame(Saving saving, Path original, IOFunction<Path, Object> reader) throws IOException {

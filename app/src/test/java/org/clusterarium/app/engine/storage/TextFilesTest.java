@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.clusterarium.model.text.InputLimit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,7 @@ class TextFilesTest {
     void aByteOrderMarkIsNoPartOfTheText(Charset charset, @TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("secrets"), "\uFEFFpassword=密码", charset);
 
-        assertThat(TextFiles.read(file)).isEqualTo("password=密码");
+        assertThat(TextFiles.read(file, InputLimit.LESSON_SIZE)).isEqualTo("password=密码");
     }
 
     @Test
@@ -27,7 +28,7 @@ class TextFilesTest {
         Path file = Files.writeString(folder.resolve("secrets"), "password=Käse", StandardCharsets.ISO_8859_1);
 
         assertThatIOException()
-                .isThrownBy(() -> TextFiles.read(file))
+                .isThrownBy(() -> TextFiles.read(file, InputLimit.LESSON_SIZE))
                 .withMessage(file + " is not text in UTF-8, or in UTF-16 with a byte order mark. Save it as UTF-8.");
     }
 }

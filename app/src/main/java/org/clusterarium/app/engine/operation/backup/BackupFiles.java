@@ -29,10 +29,12 @@ import java.util.zip.CRC32;
 import org.clusterarium.app.engine.connect.DataSource;
 import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.app.engine.storage.OwnerOnly;
+import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.CopyObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -207,7 +209,7 @@ public final class BackupFiles {
     private static List<String> ids(Path nodes) throws IOException {
         try {
             return new ObjectMapper()
-                    .readTree(Files.readAllBytes(nodes)).findValuesAsString("name").stream()
+                    .readTree(TextFiles.bytes(nodes, InputLimit.REPORT_FILE)).findValuesAsString("name").stream()
                             .filter(NodeId::isValid)
                             .toList();
         } catch (JacksonException notOfABackup) {
@@ -243,7 +245,7 @@ public final class BackupFiles {
         }
         JsonNode described;
         try {
-            described = new ObjectMapper().readTree(Files.readAllBytes(nodes));
+            described = new ObjectMapper().readTree(TextFiles.bytes(nodes, InputLimit.REPORT_FILE));
         } catch (JacksonException e) {
             throw new RefusedException(CopyObstacle.BACKUP_DAMAGED, NODES, String.valueOf(e.getOriginalMessage()));
         }

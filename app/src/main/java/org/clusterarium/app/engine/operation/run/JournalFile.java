@@ -13,11 +13,13 @@ import java.util.Optional;
 import org.clusterarium.app.engine.storage.AtomicFile;
 import org.clusterarium.app.engine.storage.OwnerOnly;
 import org.clusterarium.app.engine.storage.ProcessLock;
+import org.clusterarium.app.engine.storage.TextFiles;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationJournal;
 import org.clusterarium.model.operation.OperationJournal.JournalEntry;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.MalformedTextException;
 
 /**
@@ -79,7 +81,7 @@ public final class JournalFile implements AutoCloseable {
     public static JournalFile reopen(Path path) throws IOException {
         ProcessLock lock = ProcessLock.take(path);
         try {
-            byte[] content = Files.readAllBytes(path);
+            byte[] content = TextFiles.bytes(path, InputLimit.JOURNAL_SIZE);
             Optional<String> converted = OperationJournal.converted(new String(content, StandardCharsets.UTF_8));
             if (converted.isPresent()) {
                 content = converted.get().getBytes(StandardCharsets.UTF_8);
@@ -103,7 +105,8 @@ public final class JournalFile implements AutoCloseable {
     /** Reads what is known of an operation. */
     public static OperationJournal read(Path path) throws IOException {
         // the last line may end inside a multi-byte character, which this reader replaces
-        try (var reader = new InputStreamReader(Files.newInputStream(path), StandardCharsets.UTF_8)) {
+        try (var reader =
+                new InputStreamReader(TextFiles.open(path, InputLimit.JOURNAL_SIZE), StandardCharsets.UTF_8)) {
             return OperationJournal.read(reader);
         }
     }

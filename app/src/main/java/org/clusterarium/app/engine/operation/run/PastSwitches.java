@@ -15,6 +15,7 @@ import org.clusterarium.app.engine.storage.OwnerOnly;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.migration.SwitchRecord;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.text.InputLimit;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class PastSwitches {
     private static final String FOLDER = "switches";
     private static final RecordFile<SwitchRecord> FORMAT =
-            new RecordFile<>("Switch", SwitchRecord.class, new TextLimits(1 << 20, 100_000, 0));
+            new RecordFile<>("Switch", SwitchRecord.class, TextLimits.of(InputLimit.PLAN_LINES));
 
     private PastSwitches() {}
 
