@@ -1,7 +1,10 @@
 package org.clusterarium.embeddednode.core;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster part of a node (package cluster), as the node's other parts use it. */
@@ -30,6 +33,9 @@ public interface ClusterService {
 
     /** Whether this node or its master owns the slot. */
     boolean servesSlot(int slot);
+
+    /** The slots of each master, by its client address: what CLUSTER SLOTS tells, without a line for each range. */
+    Map<NodeAddress, SlotSet> slotOwners();
 
     /** Whether {@code cluster_state} is ok in this node's opinion. */
     boolean stateOk();

@@ -1,10 +1,12 @@
 package org.clusterarium.embeddednode.node;
 
+import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.ClusterService;
 import org.clusterarium.embeddednode.data.command.Command;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /** Questions to a node between two steps, for the oracle of a simulation. They run no command and change no counter, so no client can notice them. */
@@ -68,6 +70,12 @@ public final class Inspection {
     public Optional<NodeAddress> master() {
         return Optional.ofNullable(kernel.replication().masterHost())
                 .map(host -> new NodeAddress(host, kernel.replication().masterPort(), 0));
+    }
+
+    /** The slots of each master as this node knows them, by client address; empty outside a cluster. */
+    public Map<NodeAddress, SlotSet> slotOwners() {
+        ClusterService cluster = kernel.cluster();
+        return cluster == null ? Map.of() : cluster.slotOwners();
     }
 
     /** Whether the key is in the first database. */

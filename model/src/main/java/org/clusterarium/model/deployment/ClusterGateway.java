@@ -266,9 +266,12 @@ public interface ClusterGateway extends AutoCloseable {
         }
 
         private static boolean isMoving(List<NodeCommand> commands) {
-            return commands.stream()
-                    .anyMatch(command -> MOVING.contains(
-                            command.name().equals("CLUSTER") ? "CLUSTER " + command.subcommand() : command.name()));
+            for (NodeCommand command : commands) {
+                if (MOVING.contains(command.words())) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 }

@@ -18,6 +18,9 @@ public final class SlotSet {
     private final BitSet bits;
     /** Computed lazily and cached, because the same set is reported again and again. */
     private @Nullable List<SlotRange> ranges;
+    /** Cached like {@link #ranges}. */
+    private @Nullable String words;
+
     /** Computed when first asked for; 0 until then. */
     private int hash;
     /** The number of slots. It is computed when first asked for, and 0 until then. */
@@ -150,6 +153,24 @@ public final class SlotSet {
             ranges = known;
         }
         return known;
+    }
+
+    /** The ranges as they end a line of CLUSTER NODES, each behind a blank. */
+    public String words() {
+        String known = words;
+        if (known == null) {
+            StringBuilder text = new StringBuilder();
+            ranges().forEach(range -> text.append(' ').append(range));
+            known = text.toString();
+            words = known;
+        }
+        return known;
+    }
+
+    /** Whether one of the slots is in the range. */
+    public boolean intersects(SlotRange range) {
+        int next = bits.nextSetBit(range.first());
+        return next >= 0 && next <= range.last();
     }
 
     @Override

@@ -64,6 +64,8 @@ public final class RecordedTimeline implements Timeline {
         while (snapshots.size() > 1
                 && (snapshots.size() >= maxSnapshots || (snapshots.size() + 1) * nodes > maxNodes)) {
             dropOldestSnapshot();
+            // messages can be shown only beside a snapshot; without this they would pile up for hours
+            traffic.removeBefore(snapshots.get(0).timeMicros());
         }
         snapshots.add(snapshot);
         changed(snapshot.timeMicros());

@@ -144,6 +144,13 @@ final class TimeRing<T> {
         size--;
     }
 
+    /** Forgets the elements before a moment. */
+    void removeBefore(long moment) {
+        while (size > 0 && time.applyAsLong(get(0)) < moment) {
+            removeOldest();
+        }
+    }
+
     private void grow() {
         @Nullable Object[] larger = new Object[(int) Math.min(capacity, ring.length * 2L)];
         for (int i = 0; i < size; i++) {

@@ -57,6 +57,17 @@ class RecordedTimelineTest {
     }
 
     @Test
+    void messagesGoWithTheSnapshotsOfTheirTime() {
+        for (int time = 1; time <= 10; time++) {
+            timeline.append(snapshot(time));
+            timeline.append(inFlight(time));
+        }
+        assertThat(timeline.traffic(0, 11))
+                .extracting(TraceEvent.BusTraffic::timeMicros)
+                .containsExactly(8L, 9L, 10L);
+    }
+
+    @Test
     void aLargeDeploymentKeepsFewerSnapshotsUnlessItIsARecording() {
         ClusterTopology crowd = Clusters.fresh(500, 0, 1);
         int kept = TimelineBudget.DEFAULT.nodes() / crowd.nodes().size();

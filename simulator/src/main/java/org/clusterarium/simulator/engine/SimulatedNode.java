@@ -17,6 +17,7 @@ public final class SimulatedNode {
 
     private @Nullable NodeProcess process;
     private NodeAddress address;
+    private String name;
     private int incarnation;
     private long endedMicros;
     private @Nullable NodeId id;
@@ -26,11 +27,13 @@ public final class SimulatedNode {
         this.host = host;
         this.port = port;
         this.address = NodeAddress.of(host.address(), port);
+        this.name = address.hostAndPort();
     }
 
     /** Updates the node's address after its host has moved. */
     void moved() {
         address = NodeAddress.of(host.address(), port);
+        name = address.hostAndPort();
     }
 
     /** Position in {@link Simulation#nodes()}. */
@@ -129,6 +132,6 @@ public final class SimulatedNode {
 
     @Override
     public String toString() {
-        return address.hostAndPort();
+        return name;
     }
 }

@@ -41,7 +41,7 @@ public final class Downtime {
     static long of(List<ProbeReport.Outage> outages, SlotSet slots, long fromMicros, long nowMicros) {
         List<ProbeReport.Outage> ours = outages.stream()
                 .filter(outage -> outage.toMicros().orElse(nowMicros) > fromMicros)
-                .filter(outage -> !slots.and(SlotSet.of(outage.slots())).isEmpty())
+                .filter(outage -> slots.intersects(outage.slots()))
                 .sorted(Comparator.comparingLong(ProbeReport.Outage::fromMicros))
                 .toList();
         long total = 0;

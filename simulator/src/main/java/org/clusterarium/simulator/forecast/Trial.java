@@ -67,6 +67,10 @@ final class Trial implements SimulationObserver {
         for (Fault fault : injectedFault.toFaults(run)) {
             run.happen(new Happening.Injected(fault));
         }
+        // a master that is cut off acknowledges writes that get lost, so each of them counts
+        if (injectedFault.cutOff().isEmpty()) {
+            run.happen(new Happening.WritesSpared());
+        }
         return shards;
     }
 
@@ -93,6 +97,7 @@ final class Trial implements SimulationObserver {
     }
 
     private OptionalLong lostWrites() {
+        run.stopWrites();
         CompletableFuture<ProbeReport> found = run.verifySince(faultMicros - UNREPLICATED_MICROS);
         run.runFor(SECOND + POLL_MICROS);
         return found.isDone() && !found.isCompletedExceptionally()

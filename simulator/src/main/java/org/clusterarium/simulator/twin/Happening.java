@@ -24,6 +24,10 @@ public sealed interface Happening {
     @WireName("Remove")
     record Removed(NodeAddress node) implements Happening {}
 
+    /** Until the next happening, the probe leaves out those writes during an outage whose answer is certain. Forecasts save most of their work so. */
+    @WireName("SpareWrites")
+    record WritesSpared() implements Happening {}
+
     /** A further node is started, empty. */
     @WireName("Start")
     record Started(String host) implements Happening {}

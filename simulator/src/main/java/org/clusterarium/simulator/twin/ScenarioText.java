@@ -11,7 +11,7 @@ import org.clusterarium.model.text.TextLimits;
 /** Writes and reads scenarios as text, to be saved and shared: in several lines, or in one line with semicolons as separators. */
 public final class ScenarioText {
     private static final String NAME = "Simulation";
-    /** Format 2 has power cuts, and the quorum of a new lab. */
+    /** Format 2 has power cuts, spared writes, and the quorum of a new lab. */
     private static final RecordFile<Scenario> FILE =
             new RecordFile<>(NAME, Scenario.class, TextLimits.withNumberedNodes(InputLimit.SIMULATION_LINES), 2);
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -31,6 +32,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Variant;
 
 /**
@@ -312,8 +314,15 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
         return served == HashSlot.COUNT;
     }
 
-    /** Text of the file with which a member starts ({@code clusterSaveConfig}). */
-    public String nodesConf(Member self) {
+    /** Gives the text of the file with which a member starts ({@code clusterSaveConfig}). The slots are written once for all of them. */
+    public Function<Member, String> nodesConfs() {
+        Map<NodeId, String> slots = new HashMap<>();
+        members.forEach(member ->
+                slots.put(member.id(), SlotSet.ofRanges(member.slots()).words()));
+        return self -> nodesConf(self, slots);
+    }
+
+    private String nodesConf(Member self, Map<NodeId, String> slots) {
         StringBuilder text = new StringBuilder();
         Map<NodeId, Long> epochs = new HashMap<>();
         members.forEach(member -> epochs.put(member.id(), member.configEpoch()));
@@ -337,9 +346,9 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                     .append(member.isMaster() ? "-" : member.master().value())
                     .append(" 0 1 ")
                     .append(masterEpoch)
-                    .append(" connected");
-            member.slots().forEach(range -> text.append(' ').append(range));
-            text.append('\n');
+                    .append(" connected")
+                    .append(slots.get(member.id()))
+                    .append('\n');
         }
         return text + "vars currentEpoch " + epoch + " lastVoteEpoch 0\n";
     }

@@ -61,6 +61,8 @@ final class BusTap implements SimulationObserver {
     public void effect(long nowMicros, SimulatedNode node, Effect effect) {
         if (effect instanceof Effect.SendBus send) {
             peer(node, send.link()).ifPresent(peer -> sent(nowMicros, node, peer, send.message()));
+        } else if (effect instanceof Effect.CloseBusLink close) {
+            callers.remove(new End(node.index(), close.link()));
         } else if (recording && effect instanceof Effect.Trace trace) {
             // stamp the event with the simulation's time, because a node's own clock may be wrong
             TraceEvent event = trace.event();
@@ -77,6 +79,8 @@ final class BusTap implements SimulationObserver {
                         identified.header().sender());
             }
             arrived(nowMicros, node, received.message());
+        } else if (input instanceof Input.BusClosed closed) {
+            callers.remove(new End(node.index(), closed.link()));
         }
     }
 
@@ -90,6 +94,8 @@ final class BusTap implements SimulationObserver {
     private void recordProcessChange(long nowMicros, NodeId id, SimulatedNode node) {
         if (node.state() == ProcessState.KILLED) {
             inFlight.values().forEach(copies -> copies.removeIf(copy -> markLostIfInvolves(id, copy)));
+            inFlight.values().removeIf(List::isEmpty);
+            callers.keySet().removeIf(end -> end.node() == node.index());
         }
         timeline.append(new TraceEvent.ProcessChanged(nowMicros, id, node.state()));
     }

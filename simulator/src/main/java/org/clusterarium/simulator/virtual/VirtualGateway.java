@@ -108,7 +108,11 @@ final class VirtualGateway implements ClusterGateway {
     }
 
     private static byte[][] words(NodeCommand command) {
-        return command.arguments().toArray(byte[][]::new);
+        byte[][] words = new byte[command.size()][];
+        for (int i = 0; i < words.length; i++) {
+            words[i] = command.word(i).clone();
+        }
+        return words;
     }
 
     private SimulatedClient client(SimulatedNode node) {

@@ -1,22 +1,27 @@
 package org.clusterarium.simulator.virtual;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.clusterarium.embeddednode.node.Inspection;
+import org.clusterarium.embeddednode.node.RedisNodeCore;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -39,6 +44,12 @@ final class VirtualProbe {
     private static final long TIMEOUT_MICROS = ProbeOptions.DEFAULT.commandTimeoutMillis() * 1_000;
     /** All replies of a verification arrive within this time. */
     private static final long VERIFY_MICROS = 1_000_000;
+
+    private static final byte[] SET = "SET".getBytes(StandardCharsets.UTF_8);
+
+    /** Stands in for CLUSTER SLOTS on the way to a node and back. With scattered slots, each reply to that would have megabytes. */
+    private static final NodeCommand SLOT_LOOKUP = NodeCommand.of("CLUSTER", "MYID");
+
     /** How many nodes of a large cluster are asked at a time, in turns. */
     private static final int ASKED_AT_ONCE = 12;
 
@@ -49,7 +60,11 @@ final class VirtualProbe {
     private final @Nullable NodeAddress[] owners = new @Nullable NodeAddress[HashSlot.COUNT];
     private final long[] acknowledgedMicros = new long[HashSlot.COUNT];
     private final Deque<Write> inFlight = new ArrayDeque<>();
-    private List<Served> lastSlotMap = List.of();
+    private Map<NodeAddress, SlotSet> lastSlotMap = Map.of();
+
+    /** The {@link #owners} by node; null after a change. */
+    private @Nullable Map<NodeAddress, SlotSet> routes;
+
     private long everyMicros;
     private long lastWriteNumber;
     private long refreshedMicros;
@@ -59,6 +74,7 @@ final class VirtualProbe {
     private boolean isOutdated;
 
     private boolean isPaused;
+    private boolean isSparing;
 
     /** A write that is not answered yet. */
     private static final class Write {
@@ -113,12 +129,45 @@ final class VirtualProbe {
         if (!isPaused) {
             int slot = ProbeKeys.slotOf(++lastWriteNumber);
             NodeAddress owner = owners[slot];
-            if (owner != null) {
+            if (owner != null && !(isSparing && settleWithoutWrite(slot, owner))) {
                 Write write = new Write(slot, lastWriteNumber, now, owner);
                 inFlight.add(write);
                 send(write, 0);
             }
         }
+    }
+
+    /** See {@link org.clusterarium.simulator.twin.Happening.WritesSpared}. */
+    void setSparing(boolean wanted) {
+        isSparing = wanted;
+    }
+
+    /**
+     * Looks into the node at the moment of a write during an outage, so that outages are measured as exactly as by the write.
+     *
+     * @return false if the write must be sent, because it may begin or end an outage, or be redirected
+     */
+    private boolean settleWithoutWrite(int slot, NodeAddress owner) {
+        SimulatedNode node = ledger.hasOutage() ? simulation.nodeAt(owner).orElse(null) : null;
+        if (node == null) {
+            return false;
+        }
+        long now = simulation.nowMicros();
+        Inspection server = inspect(node);
+        if (server == null) {
+            return node.state() == ProcessState.KILLED && ledger.refusedAgain(slot);
+        }
+        byte[] key = ProbeKeys.key(slot).getBytes(StandardCharsets.UTF_8);
+        String refusal =
+                server.refusal(new byte[][] {SET, key, key}, now + node.host().clockAheadMicros());
+        return refusal == null
+                ? ledger.stillAccepted(slot, node.toString(), now)
+                : refusal.startsWith("CLUSTERDOWN") && ledger.refusedAgain(slot);
+    }
+
+    /** Null unless the node is a server that would answer now. */
+    private static @Nullable Inspection inspect(SimulatedNode node) {
+        return node.canRun() && node.core().orElse(null) instanceof RedisNodeCore server ? server.inspection() : null;
     }
 
     private boolean needsRefresh() {
@@ -137,8 +186,7 @@ final class VirtualProbe {
                 setup.nodes().stream().map(candidate -> candidate.address()).toList();
         if (setup.hasSlots()) {
             for (int i = 0; i < Math.min(ASKED_AT_ONCE, all.size()); i++) {
-                gateway.send(all.get(nextAsked++ % all.size()), NodeCommand.of("CLUSTER", "SLOTS"))
-                        .thenAccept(this::learnSlots);
+                askSlots(all.get(nextAsked++ % all.size()));
             }
         } else if (setup.masterNames().isEmpty()) {
             askPlainReplication(all.stream().map(NodeAddress::hostAndPort).toList());
@@ -170,41 +218,34 @@ final class VirtualProbe {
             if (reply instanceof NodeReply.Array role
                     && role.items().getFirst().text().orElse("").equals("master")
                     && (isFirst || role.items().get(1) instanceof NodeReply.Int offset && offset.value() > 0)) {
-                Arrays.fill(owners, server);
+                route(0, HashSlot.COUNT - 1, server);
             }
         });
     }
 
-    /** A slot range and its master, from a reply to CLUSTER SLOTS. */
-    private record Served(int first, int last, NodeAddress master) {}
-
-    private void learnSlots(NodeReply reply) {
-        if (reply instanceof NodeReply.Array runs) {
-            List<Served> reported = runs.items().stream()
-                    .flatMap(run -> parseSlotRange(run).stream())
-                    .sorted(Comparator.comparingInt(Served::first))
-                    .toList();
-            // most answers are the same as the one before
-            if (!reported.equals(lastSlotMap)) {
-                lastSlotMap = reported;
-                reported.forEach(run -> Arrays.fill(owners, run.first(), run.last() + 1, run.master()));
-            }
+    private void askSlots(NodeAddress node) {
+        if (!isSparing || newSlotMap(node).isPresent()) {
+            gateway.send(node, SLOT_LOOKUP).thenAccept(reply -> {
+                if (reply instanceof NodeReply.Text) {
+                    newSlotMap(node).ifPresent(this::learnSlots);
+                }
+            });
         }
     }
 
-    /** Parses one entry of CLUSTER SLOTS: first and last slot, then the master's host and port. */
-    private static Optional<Served> parseSlotRange(NodeReply one) {
-        if (one instanceof NodeReply.Array run
-                && run.items().size() > 2
-                && run.items().get(0) instanceof NodeReply.Int first
-                && run.items().get(1) instanceof NodeReply.Int last
-                && run.items().get(2) instanceof NodeReply.Array master
-                && master.items().get(1) instanceof NodeReply.Int port) {
-            String host = master.items().getFirst().text().orElse("");
-            return Optional.of(
-                    new Served((int) first.value(), (int) last.value(), NodeAddress.of(host, (int) port.value())));
-        }
-        return Optional.empty();
+    /** The owners that a node knows now; empty if it is dead, or if they are the ones that were learned last, as they mostly are. */
+    private Optional<Map<NodeAddress, SlotSet>> newSlotMap(NodeAddress node) {
+        return simulation
+                .nodeAt(node)
+                .flatMap(SimulatedNode::core)
+                .filter(core -> core instanceof RedisNodeCore)
+                .map(core -> ((RedisNodeCore) core).inspection().slotOwners())
+                .filter(known -> !known.equals(lastSlotMap));
+    }
+
+    private void learnSlots(Map<NodeAddress, SlotSet> reported) {
+        lastSlotMap = reported;
+        reported.forEach((master, slots) -> slots.ranges().forEach(run -> route(run.first(), run.last(), master)));
     }
 
     /** Asks a Sentinel for the masters' addresses, as clients do. Sentinels that cannot be reached from outside do not reply. */
@@ -219,7 +260,7 @@ final class VirtualProbe {
                                     answer.items().getFirst().text().orElseThrow(),
                                     Integer.parseInt(
                                             answer.items().getLast().text().orElseThrow()));
-                            Arrays.fill(owners, share.first(), share.last() + 1, address);
+                            route(share.first(), share.last(), address);
                             hasSentinelAnswered = true;
                         }
                     });
@@ -239,14 +280,15 @@ final class VirtualProbe {
         if (isValue(reply)) {
             write.isSettled = true;
             acknowledgedMicros[write.slot] = now;
-            ledger.acknowledged(write.slot, write.number, parseNumber(reply), write.owner.hostAndPort(), now);
-            ledger.endOutagesAt(write.owner.hostAndPort(), other -> write.owner.equals(owners[other]), now);
+            String node = write.owner.hostAndPort();
+            ledger.acknowledged(write.slot, write.number, parseNumber(reply), node, now);
+            ledger.endOutagesAt(node, other -> write.owner.equals(owners[other]), now);
         } else if (redirects < MAX_REDIRECTS && reply instanceof NodeReply.Error failure && isRedirection(failure)) {
             write.owner = redirectTarget(failure.message());
             if (failure.code().equals("MOVED")) {
-                owners[write.slot] = write.owner;
+                route(write.slot, write.slot, write.owner);
                 isOutdated = true;
-                lastSlotMap = List.of();
+                lastSlotMap = Map.of();
             } else {
                 gateway.send(write.owner, NodeCommand.of("ASKING"));
             }
@@ -364,23 +406,35 @@ final class VirtualProbe {
     }
 
     private SlotSet routedTo(NodeAddress node) {
-        BitSet slots = new BitSet(HashSlot.COUNT);
-        for (int slot = 0; slot < HashSlot.COUNT; slot++) {
-            if (node.equals(owners[slot])) {
-                slots.set(slot);
-            }
-        }
-        return SlotSet.ofBits(slots);
+        return slotsByNode().getOrDefault(node, SlotSet.EMPTY);
     }
 
     /** The slots that are written at each node now. */
     Map<NodeAddress, SlotSet> slotsByNode() {
+        Map<NodeAddress, SlotSet> known = routes;
+        if (known == null) {
+            known = Collections.unmodifiableMap(groupByOwner());
+            routes = known;
+        }
+        return known;
+    }
+
+    private void route(int first, int last, NodeAddress owner) {
+        Arrays.fill(owners, first, last + 1, owner);
+        routes = null;
+    }
+
+    private Map<NodeAddress, SlotSet> groupByOwner() {
         Map<NodeAddress, BitSet> slots = new LinkedHashMap<>();
-        for (int slot = 0; slot < HashSlot.COUNT; slot++) {
-            NodeAddress owner = owners[slot];
-            if (owner != null) {
-                slots.computeIfAbsent(owner, unseen -> new BitSet(HashSlot.COUNT))
-                        .set(slot);
+        int first = 0;
+        for (int end = 1; end <= HashSlot.COUNT; end++) {
+            NodeAddress owner = owners[first];
+            if (end == HashSlot.COUNT || !Objects.equals(owner, owners[end])) {
+                if (owner != null) {
+                    slots.computeIfAbsent(owner, unseen -> new BitSet(HashSlot.COUNT))
+                            .set(first, end);
+                }
+                first = end;
             }
         }
         Map<NodeAddress, SlotSet> sets = new LinkedHashMap<>();

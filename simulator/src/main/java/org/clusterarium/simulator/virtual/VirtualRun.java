@@ -200,6 +200,11 @@ public final class VirtualRun {
         return probe.verify(VirtualGateway.observer(simulation, LabClock.MANUAL, scenario.seed()), micros);
     }
 
+    /** Ends the writes of the probe. No scenario repeats this, so it is for the end of a run. */
+    public void stopWrites() {
+        probe.setPaused(true);
+    }
+
     /** The id by which the process at an address ({@code host:port}) is known; empty if there is none. */
     public Optional<NodeId> idAt(String address) {
         return simulation.nodes().stream()
@@ -331,7 +336,11 @@ public final class VirtualRun {
             case Happening.SentinelStarted started -> start(started.host(), true);
             case Happening.Removed gone -> remove(gone.node());
             case Happening.Sent sent -> send(sent);
+            case Happening.WritesSpared spared -> {
+                // only the probe changes
+            }
         }
+        probe.setSparing(happening instanceof Happening.WritesSpared);
         if (!(happening instanceof Happening.Sent)) {
             onChange.run();
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.clusterarium.embeddednode.config.ConfigException;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.config.Directive;
@@ -29,8 +30,11 @@ final class VirtualTwin implements VirtualSetup {
     private final Twin twin;
     private final Map<String, Twin.Member> members = new HashMap<>();
 
+    private final Function<Twin.Member, String> nodesConfs;
+
     VirtualTwin(Twin twin) {
         this.twin = twin;
+        nodesConfs = twin.nodesConfs();
         twin.members().forEach(member -> members.put(member.address().hostAndPort(), member));
     }
 
@@ -82,7 +86,7 @@ final class VirtualTwin implements VirtualSetup {
 
     @Override
     public void prepare(SimulatedNode node) {
-        member(node).ifPresent(member -> node.prepare(twin.nodesConf(member)));
+        member(node).ifPresent(member -> node.prepare(nodesConfs.apply(member)));
     }
 
     private Optional<Twin.Member> member(SimulatedNode node) {

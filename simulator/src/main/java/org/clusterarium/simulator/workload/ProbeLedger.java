@@ -9,7 +9,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotSet;
@@ -48,6 +47,10 @@ public final class ProbeLedger {
         /** Whether some of the slots had left the node just before it failed. */
         boolean hasForeignSlots;
 
+        /** As reports name it; null after a change. */
+        @Nullable
+        List<ProbeReport.Outage> reported;
+
         TrackedOutage(String node, SlotSet slots, long fromMicros, long noticedMicros, Supplier<SlotSet> routed) {
             this.routed = routed;
             this.node = node;
@@ -67,6 +70,11 @@ public final class ProbeLedger {
 
     private final List<TrackedOutage> outages = new ArrayList<>();
     private final Map<String, Long> lastAckMicros = new HashMap<>();
+    private final List<TrackedOutage> lasting = new ArrayList<>();
+
+    /** The outages as reports name them; null after a change. A timeline keeps thousands of reports, which share it. */
+    private @Nullable List<ProbeReport.Outage> reported;
+
     private long acknowledged;
     private long refused;
     private long lost;
@@ -98,6 +106,23 @@ public final class ProbeLedger {
         }
     }
 
+    /** Notes that a node which has acknowledged writes would accept one now. Returns false, without effect, if such a write would end an outage. */
+    public synchronized boolean stillAccepted(int slot, String node, long timeMicros) {
+        return openOutageBySlot[slot] == null && lastAckMicros.replace(node, timeMicros) != null;
+    }
+
+    /** Counts a write that would be refused. Returns false, without effect, if it would begin an outage. */
+    public synchronized boolean refusedAgain(int slot) {
+        boolean isOut = openOutageBySlot[slot] != null;
+        refused += isOut ? 1 : 0;
+        return isOut;
+    }
+
+    private void changed(TrackedOutage outage) {
+        outage.reported = null;
+        reported = null;
+    }
+
     /** Whether a slot has left the node of an outage while most others stay there. That was a move, and no failover. */
     private static boolean hasLeftAlone(int slot, TrackedOutage outage) {
         SlotSet staying = outage.routed.get().and(outage.slots);
@@ -111,9 +136,8 @@ public final class ProbeLedger {
      * @param isWrittenThere whether a slot is routed to this node
      */
     public synchronized void endOutagesAt(String node, IntPredicate isWrittenThere, long timeMicros) {
-        for (TrackedOutage outage : outages) {
-            if (outage.toMicros.isEmpty()
-                    && (outage.slots.stream().allMatch(isWrittenThere) || isSharedOut(outage, isWrittenThere))) {
+        for (TrackedOutage outage : List.copyOf(lasting)) {
+            if (outage.slots.stream().allMatch(isWrittenThere) || isSharedOut(outage, isWrittenThere)) {
                 end(outage, node, timeMicros);
             }
         }
@@ -128,6 +152,8 @@ public final class ProbeLedger {
 
     private void end(TrackedOutage outage, String node, long timeMicros) {
         outage.toMicros = OptionalLong.of(timeMicros);
+        lasting.remove(outage);
+        changed(outage);
         outage.slots.stream().forEach(freed -> {
             openOutageBySlot[freed] = null;
             outageEndMicros[freed] = timeMicros;
@@ -160,7 +186,7 @@ public final class ProbeLedger {
         }
         BitSet affected = routed.get().toBits();
         affected.set(slot);
-        slotsInOutage().forEach(affected::clear);
+        lasting.forEach(other -> affected.andNot(other.slots.toBits()));
         // start no earlier than the slot's last outage ended, or a late write to a dead master would count it twice
         long from = Math.max(outageEndMicros[slot], lastAckMicros.getOrDefault(node, timeMicros));
         // nor before the last acknowledgement of the slot's last acceptor, which may have stood in for this node
@@ -171,16 +197,19 @@ public final class ProbeLedger {
         TrackedOutage outage = new TrackedOutage(node, SlotSet.ofBits(affected), from, timeMicros, routed);
         outage.slots.stream().forEach(out -> openOutageBySlot[out] = outage);
         outages.add(outage);
+        lasting.add(outage);
+        changed(outage);
         disturbances++;
         isLostCountKnown = false;
         if (outages.size() > MAX_OUTAGES) {
-            outages.removeFirst();
+            outages.stream().filter(old -> old.toMicros.isPresent()).findFirst().ifPresent(outages::remove);
         }
     }
 
     /** Corrects an outage for the slots that had moved just before its node failed. The routes did not know of that when it began. */
     private void followMovedSlots(TrackedOutage outage, SlotSet routed) {
         outage.hasFreshRoutes = true;
+        changed(outage);
         if (outage.hasForeignSlots && !outage.slots.and(routed).isEmpty()) {
             outage.slots.minus(routed).stream().forEach(slot -> openOutageBySlot[slot] = null);
             outage.slots = outage.slots.and(routed);
@@ -196,9 +225,7 @@ public final class ProbeLedger {
     /** Whether a slot belongs to a node that is out already, and no write has reached it since. It had moved there before, and the probe has learned of that only now. */
     private boolean hasMovedUnnoticed(int slot, String node) {
         long servedMicros = Math.max(slotAckMicros[slot], outageEndMicros[slot]);
-        return outages.stream()
-                .anyMatch(outage ->
-                        outage.node.equals(node) && outage.toMicros.isEmpty() && servedMicros <= outage.fromMicros);
+        return lasting.stream().anyMatch(outage -> outage.node.equals(node) && servedMicros <= outage.fromMicros);
     }
 
     /** Counts nodes that accepted the last write as available until now. Ignored during an outage. */
@@ -248,11 +275,11 @@ public final class ProbeLedger {
     }
 
     public synchronized ProbeReport report() {
-        List<ProbeReport.Outage> runs = new ArrayList<>();
-        for (TrackedOutage outage : outages) {
-            outage.slots
-                    .ranges()
-                    .forEach(range -> runs.add(new ProbeReport.Outage(range, outage.fromMicros, outage.toMicros)));
+        List<ProbeReport.Outage> runs = reported;
+        if (runs == null) {
+            runs = List.copyOf(
+                    outages.stream().flatMap(outage -> ranges(outage).stream()).toList());
+            reported = runs;
         }
         return new ProbeReport(
                 acknowledged,
@@ -260,6 +287,17 @@ public final class ProbeLedger {
                 isLostCountKnown ? OptionalLong.of(lost) : OptionalLong.empty(),
                 runs,
                 targets());
+    }
+
+    private static List<ProbeReport.Outage> ranges(TrackedOutage outage) {
+        List<ProbeReport.Outage> ranges = outage.reported;
+        if (ranges == null) {
+            ranges = outage.slots.ranges().stream()
+                    .map(range -> new ProbeReport.Outage(range, outage.fromMicros, outage.toMicros))
+                    .toList();
+            outage.reported = ranges;
+        }
+        return ranges;
     }
 
     private List<ProbeReport.Target> targets() {
@@ -270,9 +308,7 @@ public final class ProbeLedger {
                 acknowledges.put(node, true);
             }
         });
-        outages.stream()
-                .filter(outage -> outage.toMicros.isEmpty())
-                .forEach(outage -> acknowledges.put(outage.node, false));
+        lasting.forEach(outage -> acknowledges.put(outage.node, false));
         return acknowledges.entrySet().stream()
                 .map(node -> new ProbeReport.Target(node.getKey(), node.getValue()))
                 .toList();
@@ -280,10 +316,6 @@ public final class ProbeLedger {
 
     /** Whether some slots refuse writes at present. */
     public synchronized boolean hasOutage() {
-        return outages.stream().anyMatch(outage -> outage.toMicros.isEmpty());
-    }
-
-    private IntStream slotsInOutage() {
-        return IntStream.range(0, HashSlot.COUNT).filter(slot -> openOutageBySlot[slot] != null);
+        return !lasting.isEmpty();
     }
 }

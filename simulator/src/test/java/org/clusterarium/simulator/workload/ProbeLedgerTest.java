@@ -2,6 +2,7 @@ package org.clusterarium.simulator.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.clusterarium.model.deployment.ProbeReport;
@@ -26,6 +27,32 @@ class ProbeLedgerTest {
 
         assertThat(ledger.checkFinishedAfter(before)).isFalse();
         assertThat(ledger.report().lost()).isEmpty();
+    }
+
+    @Test
+    void reportsShareTheOutagesThatHaveNotChanged() {
+        ledger.acknowledged(1, 10, 0, MASTER, 1_000);
+        refuse(3, 5_000);
+        ledger.acknowledged(77, 12, 0, MASTER, 9_000);
+        List<ProbeReport.Outage> first = ledger.report().outages();
+        assertThat(ledger.report().outages()).isSameAs(first);
+
+        refuse(3, 5_000_000);
+        assertThat(ledger.report().outages()).hasSize(2).first().isSameAs(first.getFirst());
+    }
+
+    @Test
+    void writesAreCountedAcrossManyGaps() {
+        AcknowledgedWrites writes = new AcknowledgedWrites();
+        for (long turn = 1; turn <= 30_000; turn++) {
+            if (turn % 3 != 0) {
+                writes.add(5, turn * HashSlot.COUNT);
+            }
+        }
+        assertThat(writes.removeAbove(5, 29_989L * HashSlot.COUNT)).isEqualTo(7);
+        assertThat(writes.newest(5)).isEqualTo(29_989L * HashSlot.COUNT);
+        assertThat(writes.removeAbove(5, 0)).isEqualTo(20_000 - 7);
+        assertThat(writes.newest(5)).isZero();
     }
 
     @Test

@@ -64,8 +64,9 @@ final class MassFailover {
                     List.of(member.address().port()));
         }
         List<SimulatedNode> all = simulation.nodes();
+        var nodesConfs = twin.nodesConfs();
         for (int i = 0; i < nodes; i++) {
-            all.get(i).prepare(twin.nodesConf(twin.members().get(i)));
+            all.get(i).prepare(nodesConfs.apply(twin.members().get(i)));
             simulation.boot(all.get(i));
         }
         simulation.observe(new SimulationObserver() {

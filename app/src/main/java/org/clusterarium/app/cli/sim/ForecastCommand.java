@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
 public final class ForecastCommand extends SimulationCommand {
     private static final int MAX_RUNS = 100_000;
 
+    private static final int RUNS_WITH_FIRST_ANSWER = 10;
     private static final int MAX_BARS = 20;
     private static final int BAR_WIDTH = 50;
     private static final double MICROS_PER_MILLI = 1_000;
@@ -98,6 +99,13 @@ public final class ForecastCommand extends SimulationCommand {
         Scenario scenario = asked.with(asked.stage().changed(variant));
         boolean showsProgress = !console.json() && System.console() != null;
         Consumer<Forecast> onProgress = partial -> {
+            if (partial.runs().size() == 1 && runs >= RUNS_WITH_FIRST_ANSWER && partial.notRecovered() == 0) {
+                console.note(String.format(
+                        Locale.ROOT,
+                        "First of %d runs: writes stop for %.1f s.",
+                        runs,
+                        partial.outage().median() / 1e6));
+            }
             if (showsProgress) {
                 progress(partial);
             }

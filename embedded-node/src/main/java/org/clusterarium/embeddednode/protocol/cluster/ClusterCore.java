@@ -1,6 +1,8 @@
 package org.clusterarium.embeddednode.protocol.cluster;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.ClusterService;
@@ -11,6 +13,8 @@ import org.clusterarium.embeddednode.core.NodeEnvironment;
 import org.clusterarium.embeddednode.core.SlotUsage;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 import org.clusterarium.embeddednode.protocol.bus.BusMessage;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster part of a node: wires the protocol components together and routes each input to the responsible one. */
@@ -255,6 +259,17 @@ public final class ClusterCore implements ClusterService {
     public boolean servesSlot(int slot) {
         KnownNode owner = state.owner(slot);
         return owner != null && (owner.equals(state.myself) || owner.equals(state.myself.master));
+    }
+
+    @Override
+    public Map<NodeAddress, SlotSet> slotOwners() {
+        Map<NodeAddress, SlotSet> owners = new HashMap<>();
+        for (KnownNode node : state.nodes()) {
+            if (node.slotCount() > 0) {
+                owners.merge(NodeAddress.of(node.address.ip(), node.address.port()), node.slots(), SlotSet::plus);
+            }
+        }
+        return owners;
     }
 
     ClusterState state() {

@@ -319,13 +319,11 @@ final class ClusterState {
             return;
         }
         beliefs.assigning(slots, owner, news);
-        unbind(slots);
+        bind(slots, owner);
         boolean isFirst = owner.slotCount() == 0;
         owner.setOwned(slots, true);
         tally.count(owner);
-        for (int slot = slots.nextSetBit(0); slot >= 0; slot = slots.nextSetBit(slot + 1)) {
-            owners[slot] = owner;
-        }
+
         if (isFirst && mastersWithReplicas > 0) {
             owner.set(BusFlags.MIGRATE_TO, true);
         }
@@ -333,21 +331,26 @@ final class ClusterState {
 
     /** Unbinds slots. */
     void clear(BitSet slots) {
-        unbind(slots);
+        bind(slots, null);
         beliefs.unassigned(slots);
     }
 
-    private void unbind(BitSet slots) {
-        for (int slot = slots.nextSetBit(0); slot >= 0; slot = slots.nextSetBit(slot + 1)) {
-            KnownNode owner = owners[slot];
-            if (owner != null && owner.ownsSlot(slot)) {
-                owner.setOwned(slots, false);
-                tally.count(owner);
+    /** Takes slots from their owners, and enters the next one into the table. */
+    private void bind(BitSet slots, @Nullable KnownNode next) {
+        int slot = slots.nextSetBit(0);
+        while (slot >= 0) {
+            for (int end = slots.nextClearBit(slot); slot < end; slot++) {
+                KnownNode owner = owners[slot];
+                if (owner != null && owner.ownsSlot(slot)) {
+                    owner.setOwned(slots, false);
+                    tally.count(owner);
+                }
+                owners[slot] = next;
+                if (usage != null) {
+                    usage.reset(slot);
+                }
             }
-            owners[slot] = null;
-            if (usage != null) {
-                usage.reset(slot);
-            }
+            slot = slots.nextSetBit(slot);
         }
         unclaimed.andNot(slots);
     }

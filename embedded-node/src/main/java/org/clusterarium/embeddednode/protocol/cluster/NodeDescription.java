@@ -4,7 +4,6 @@ import java.util.Map;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.protocol.bus.BusFlags;
-import org.clusterarium.model.topology.SlotRange;
 
 /** The line of a node in CLUSTER NODES and nodes.conf ({@code clusterGenNodeDescription}). */
 final class NodeDescription {
@@ -47,11 +46,7 @@ final class NodeDescription {
                 .append(Long.toUnsignedString(node.effectiveEpoch()))
                 .append(' ')
                 .append(node.isConnected() || node.has(BusFlags.MYSELF) ? "connected" : "disconnected");
-        if (node.slotCount() > 0) {
-            for (SlotRange range : node.slots().ranges()) {
-                line.append(' ').append(range);
-            }
-        }
+        line.append(node.slots().words());
         if (node.has(BusFlags.MYSELF)) {
             openSlots(line, state.migrating, "->-");
             openSlots(line, state.importing, "-<-");

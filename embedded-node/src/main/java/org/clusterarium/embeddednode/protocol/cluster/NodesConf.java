@@ -67,7 +67,11 @@ record NodesConf(List<Line> nodes, long currentEpoch, long lastVoteEpoch) {
         int number = 0;
         for (String line : text.split("\n", -1)) {
             number++;
-            String[] words = line.trim().split(" +");
+            // the slots stay one word: they can be thousands
+            String trimmed = line.trim();
+            String[] words = trimmed.split(
+                    trimmed.contains("  ") ? " +" : " ",
+                    trimmed.startsWith("vars") ? 0 : NodesConfLine.FIXED_WORDS + 1);
             if (words[0].isEmpty()) {
                 continue;
             }

@@ -14,10 +14,10 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Reads the line of one node. */
 final class NodesConfLine {
-    private static final int FIXED_WORDS = 8;
+    static final int FIXED_WORDS = 8;
     private static final Pattern ADDRESS = Pattern.compile("(?<ip>\\S*):(?<port>\\d{1,5})(@(?<bus>\\d{1,5}))?");
     private static final Pattern OPEN_SLOT = Pattern.compile("\\[(\\d{1,5})-([<>])-([0-9a-f]{40})]");
-    private static final Pattern NUMBER = Pattern.compile("\\d{1,20}");
+    private static final int MAX_SLOT_DIGITS = 5;
 
     private final String[] words;
     private final int number;
@@ -96,12 +96,17 @@ final class NodesConfLine {
     private NodesConf.Holdings holdings(long configEpoch) {
         BitSet slots = new BitSet();
         List<NodesConf.Open> open = new ArrayList<>();
-        for (int i = FIXED_WORDS; i < words.length; i++) {
-            if (words[i].startsWith("[")) {
-                open.add(openSlot(words[i]));
-            } else {
-                addRange(words[i], slots);
+        String rest = words.length > FIXED_WORDS ? words[FIXED_WORDS] : "";
+        int from = 0;
+        while (from < rest.length()) {
+            int blank = rest.indexOf(' ', from);
+            int end = blank < 0 ? rest.length() : blank;
+            if (rest.charAt(from) == '[') {
+                open.add(openSlot(rest.substring(from, end)));
+            } else if (end > from) {
+                addRange(rest, from, end, slots);
             }
+            from = end + 1;
         }
         return new NodesConf.Holdings(configEpoch, SlotSet.ofBits(slots), open);
     }
@@ -114,21 +119,33 @@ final class NodesConfLine {
         return new NodesConf.Open(slot(open.group(1)), open.group(2).equals("<"), new NodeId(open.group(3)));
     }
 
-    private void addRange(String word, BitSet slots) {
-        int dash = word.indexOf('-');
-        int first = slot(dash < 0 ? word : word.substring(0, dash));
-        int last = dash < 0 ? first : slot(word.substring(dash + 1));
+    private void addRange(String text, int from, int end, BitSet slots) {
+        int dash = from;
+        while (dash < end && text.charAt(dash) != '-') {
+            dash++;
+        }
+        int first = slot(text, from, dash);
+        int last = dash == end ? first : slot(text, dash + 1, end);
         if (last < first) {
-            throw corrupt("not a slot range: " + word);
+            throw corrupt("not a slot range: " + text.substring(from, end));
         }
         slots.set(first, last + 1);
     }
 
     private int slot(String text) {
-        if (text.length() <= 5 && NUMBER.matcher(text).matches() && Integer.parseInt(text) < HashSlot.COUNT) {
-            return Integer.parseInt(text);
+        return slot(text, 0, text.length());
+    }
+
+    private int slot(String text, int from, int end) {
+        int slot = end > from && end - from <= MAX_SLOT_DIGITS ? 0 : HashSlot.COUNT;
+        for (int i = from; i < end && slot < HashSlot.COUNT; i++) {
+            int digit = text.charAt(i) - '0';
+            slot = digit >= 0 && digit <= 9 ? slot * 10 + digit : HashSlot.COUNT;
         }
-        throw corrupt("not a slot: " + text);
+        if (slot >= HashSlot.COUNT) {
+            throw corrupt("not a slot: " + text.substring(from, end));
+        }
+        return slot;
     }
 
     private NodeId id(String text) {
