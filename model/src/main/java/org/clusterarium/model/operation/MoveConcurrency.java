@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -16,6 +17,9 @@ public record MoveConcurrency(int perSource, int perTarget) {
     /** No node takes part in two moves. */
     public static final MoveConcurrency DISJOINT = new MoveConcurrency(1, 1);
 
+    /** All meetings of a stage poll the same node. */
+    private static final int MAX_MEETINGS = 64;
+
     /** @throws IllegalArgumentException below 1 */
     public MoveConcurrency {
         if (perSource < 1 || perTarget < 1) {
@@ -26,7 +30,7 @@ public record MoveConcurrency(int perSource, int perTarget) {
     /** Whether a step may begin beside those that are under way. */
     boolean hasRoom(OperationStep step, List<OperationStep> taken) {
         if (step.move().isEmpty()) {
-            return taken.isEmpty();
+            return step.step() instanceof PlanStep.Meet ? taken.size() < MAX_MEETINGS : taken.isEmpty();
         }
         SlotMove move = step.move().orElseThrow();
         return countMovesOf(taken, move.source()) < perSource

@@ -21,6 +21,9 @@ public record Operation(String id, Plan plan, ClusterTopology before, int slotsP
     /** Slots of one step unless chosen otherwise: few enough to stop soon, enough to fill a pipeline. */
     public static final int DEFAULT_SLOTS_PER_STEP = 128;
 
+    /** So many nodes of a new cluster meet one after the other: a class can follow that, and a closed bus port is named once. The others meet together. */
+    public static final int SINGLE_MEETINGS = 12;
+
     public Operation {
         steps = List.copyOf(steps);
     }
@@ -33,10 +36,12 @@ public record Operation(String id, Plan plan, ClusterTopology before, int slotsP
         List<OperationStep> steps = new ArrayList<>();
         int stage = 0;
         boolean afterMove = false;
+        int meetings = 0;
         for (PlanStep step : plan.steps()) {
             boolean isMove = step instanceof PlanStep.MoveSlots;
             // consecutive slot moves share a stage, so that they can run in parallel
-            boolean staysInStage = isMove && afterMove || steps.isEmpty();
+            meetings = step instanceof PlanStep.Meet && plan.kind() == Plan.PlanKind.CREATE ? meetings + 1 : 0;
+            boolean staysInStage = isMove && afterMove || meetings > SINGLE_MEETINGS + 1 || steps.isEmpty();
             stage += staysInStage ? 0 : 1;
             afterMove = isMove;
             for (PlanStep part : parts(step, slotsPerStep)) {

@@ -93,9 +93,11 @@ public final class ServerQuery {
 
     /** Parses replies to {@link #VIEW}; replies without a view are left out. */
     public static List<NodeView> views(List<NodeReply> replies) {
+        // the nodes report nearly the same lines
+        ClusterNodesParser.KnownNodeLines lines = new ClusterNodesParser.KnownNodeLines();
         return replies.stream()
                 .flatMap(reply -> reply.text().stream())
-                .map(ClusterNodesParser::parse)
+                .map(lines::parse)
                 .flatMap(view -> view.myself().map(self -> new NodeView(self.id(), view)).stream())
                 .toList();
     }

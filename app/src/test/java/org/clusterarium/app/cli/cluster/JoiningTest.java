@@ -85,6 +85,22 @@ class JoiningTest {
     }
 
     @Test
+    void everyNodeOfALargeNewClusterKnowsEveryRole() {
+        List<NodeAddress> nodes = Stream.generate(this::fresh).limit(16).toList();
+        List<String> words = new ArrayList<>(List.of("create", "--yes", "--replicas", "1"));
+        nodes.forEach(node -> words.add(node.hostAndPort()));
+
+        assertThat(run(words.toArray(String[]::new))).as(commands.said()).isZero();
+
+        for (NodeAddress node : nodes) {
+            assertThat(send(node, "CLUSTER", "NODES").text().orElseThrow().lines())
+                    .hasSize(16)
+                    .filteredOn(line -> line.contains("slave "))
+                    .hasSize(8);
+        }
+    }
+
+    @Test
     void aHalfCreatedClusterDoesNotBlockANewCreate() throws IOException {
         List<NodeAddress> nodes = List.of(fresh(), fresh(), fresh());
         List<String> words = new ArrayList<>(List.of("create", "--yes"));

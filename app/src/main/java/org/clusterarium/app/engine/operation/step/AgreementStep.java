@@ -18,6 +18,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Agreement;
+import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -64,6 +65,9 @@ final class AgreementStep implements Step {
     /** Maximum MEET commands per round; in large clusters gossip does the rest. */
     private static final int MAX_INTRODUCTIONS = 64;
 
+    /** A poll grows with the square of the nodes, and must leave them time for their handshakes. */
+    private static final int NODES_PER_POLL_INTERVAL = 20;
+
     static final NodeCommand STATE = NodeCommand.of("CLUSTER", "INFO");
 
     private final StepContext context;
@@ -82,6 +86,9 @@ final class AgreementStep implements Step {
 
     /** Whether a new node that gets slots may still be banned after an earlier removal. */
     private final boolean mayBeBanned;
+
+    /** Whether this is a new cluster for which gossip is too slow. Its nodes were alone, so a late answer is no sign of a ban. */
+    private final boolean isLargeCreate;
 
     /** When the nodes were last introduced to each other, since the step began. */
     private long introducedMillis = -INTRODUCE_AGAIN_MILLIS;
@@ -108,6 +115,7 @@ final class AgreementStep implements Step {
         ignoredDeadNodes = context.routes().dead().stream()
                 .filter(node -> ignoresDeadNodes && !departed.contains(node))
                 .collect(Collectors.toCollection(ArrayList::new));
+        isLargeCreate = context.plan().kind() == PlanKind.CREATE && contacts.size() > Operation.SINGLE_MEETINGS;
         mayBeBanned = !owners.isEmpty() && !fresh.containsAll(contacts.keySet());
     }
 
@@ -134,10 +142,12 @@ final class AgreementStep implements Step {
         while (true) {
             Poll poll = poll(io);
             if (!poll.agreement().strangers().isEmpty()
-                    && (mayBeBanned || io.elapsed().toSeconds() >= REFUSAL_SECONDS)) {
+                    && (mayBeBanned || !isLargeCreate && io.elapsed().toSeconds() >= REFUSAL_SECONDS)) {
                 stable = io.deadline(STABLE_FOR);
             }
-            if (poll.missing().isEmpty() && stable.isOver()) {
+            if (isLargeCreate && !deadline.isOver() && !poll.agreement().isHopeless() && speedsUpMesh(poll, io)) {
+                io.sleep(StepIo.POLL_INTERVAL.multipliedBy(1 + nodes.size() / NODES_PER_POLL_INTERVAL), poll.missing());
+            } else if (poll.missing().isEmpty() && stable.isOver()) {
                 // mark the new nodes as not banned, so that the agreement after the moves does not wait for a ban again
                 fresh.addAll(contacts.keySet());
                 io.askAll(correctionsOfReplicas(poll.views()));
@@ -153,6 +163,24 @@ final class AgreementStep implements Step {
                 pause = Collections.min(List.of(StepIo.POLL_INTERVAL, pause.multipliedBy(2)));
             }
         }
+    }
+
+    /** Returns false if the mesh is complete. */
+    private boolean speedsUpMesh(Poll poll, StepIo io) {
+        NewMesh mesh = new NewMesh(poll.views());
+        if (mesh.isComplete()) {
+            return false;
+        }
+        if (isTimeToIntroduce(io.elapsed().toMillis())) {
+            mesh.introduce(context);
+        }
+        return true;
+    }
+
+    private boolean isTimeToIntroduce(long elapsedMillis) {
+        boolean isDue = elapsedMillis - introducedMillis >= INTRODUCE_AGAIN_MILLIS;
+        introducedMillis = isDue ? elapsedMillis : introducedMillis;
+        return isDue;
     }
 
     /** Checks the replicas of a new cluster, or of the node that a failover plan has promoted. */
@@ -207,8 +235,7 @@ final class AgreementStep implements Step {
     /** Sends what speeds the agreement up, and waits for no reply. */
     private void speedUp(Poll poll, long elapsedMillis) {
         forgetAgain(poll.views());
-        if (elapsedMillis - introducedMillis >= INTRODUCE_AGAIN_MILLIS) {
-            introducedMillis = elapsedMillis;
+        if (isTimeToIntroduce(elapsedMillis)) {
             introduce(poll.agreement().strangers());
         }
         if (elapsedMillis > LOST_MILLIS) {
