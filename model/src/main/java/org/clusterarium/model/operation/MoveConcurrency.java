@@ -17,8 +17,8 @@ public record MoveConcurrency(int perSource, int perTarget) {
     /** No node takes part in two moves. */
     public static final MoveConcurrency DISJOINT = new MoveConcurrency(1, 1);
 
-    /** All meetings of a stage poll the same node. */
-    private static final int MAX_MEETINGS = 64;
+    /** All meetings of a stage poll the same node, so more of them would only wait for it, and use up their time. */
+    private static final int MAX_MEETINGS = 16;
 
     /** @throws IllegalArgumentException below 1 */
     public MoveConcurrency {
