@@ -33,6 +33,10 @@ class NodesConfFuzzTest {
         files.add((new String(files.get(0), StandardCharsets.US_ASCII)
                         .replace(" connected", " connected 0-16383 [3->-" + "a".repeat(40) + "]"))
                 .getBytes(StandardCharsets.US_ASCII));
+        // this also loads the classes, which would otherwise count for the first input
+        files.forEach(file -> assertThat(NodesConf.parse(new String(file, StandardCharsets.UTF_8))
+                        .nodes())
+                .isNotEmpty());
         Mutations mutations = new Mutations(43, files);
         int[] refused = {0};
         for (int i = 0; i < INPUTS; i++) {
