@@ -54,8 +54,13 @@ final class ServerLogFiles extends WindowFiles {
                 throw new IOException(complaints.stream().findFirst().orElse(text(FileKind.LOG, "none")));
             }
             LogReport report = LogReading.read(String.valueOf(first.getFileName()), read.files());
-            reading.endIfCancelled();
-            window.onWindowThread(() -> new LogReplay(window, report).show(complaints));
+            window.onWindowThread(() -> {
+                if (reading.isCancelled) {
+                    window.dismissNotice();
+                } else {
+                    new LogReplay(window, report).show(complaints);
+                }
+            });
         });
     }
 
@@ -73,7 +78,9 @@ final class ServerLogFiles extends WindowFiles {
 
         @Override
         public synchronized void accept(long lines) {
-            endIfCancelled();
+            if (isCancelled) {
+                throw new CancellationException();
+            }
             if (lines - shownLines >= LINES_PER_NOTICE) {
                 shownLines = lines;
                 show(text(FileKind.LOG, "progress", lines));
@@ -82,12 +89,6 @@ final class ServerLogFiles extends WindowFiles {
 
         void show(String text) {
             window.onWindowThread(() -> window.showNotice(new Notice(Notice.Severity.INFO, text, Optional.of(cancel))));
-        }
-
-        void endIfCancelled() {
-            if (isCancelled) {
-                throw new CancellationException();
-            }
         }
     }
 }

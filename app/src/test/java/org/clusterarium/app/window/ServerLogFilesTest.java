@@ -16,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.clusterarium.app.engine.monitor.lab.TwinMaker;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -66,13 +67,10 @@ class ServerLogFilesTest {
 
     private Notice drop(Path... files) throws InterruptedException {
         window.droppedFiles().get().orElseThrow().accept(List.of(files));
-        while (window.notice()
+        runTasksUntil(() -> window.notice()
                 .get()
                 .filter(notice -> !notice.text().matches("(Reading|正在读取).*"))
-                .isEmpty()) {
-            Objects.requireNonNull(tasks.poll(30, TimeUnit.SECONDS), "a task for the window")
-                    .run();
-        }
+                .isPresent());
         return window.notice().get().orElseThrow();
     }
 
@@ -116,6 +114,31 @@ class ServerLogFilesTest {
                         asked, new InjectedFault(questions.getFirst().lost(), List.of()), 1)));
         assertThat(again.tryRunUntil(now -> now.happened(TraceEvent.Promoted.class), 20_000_000))
                 .isTrue();
+    }
+
+    @Test
+    void aLongReadingShowsItsProgressAndCanBeCancelled(@TempDir Path folder) throws Exception {
+        Path log = Files.writeString(
+                folder.resolve("long.log"), "1:M 04 Mar 2026 10:00:00.000 * DB saved on disk\n".repeat(1_000_000));
+        window.droppedFiles().get().orElseThrow().accept(List.of(log));
+        runTasksUntil(() -> window.notice()
+                .get()
+                .filter(notice -> notice.text().contains("lines so far"))
+                .isPresent());
+
+        window.notice().get().orElseThrow().step().orElseThrow().run().run();
+
+        // the reading ends with a task that dismisses the notice, whether it was still under way or not
+        window.showNotice(new Notice(Notice.Severity.INFO, "waiting"));
+        runTasksUntil(() -> window.notice().get().isEmpty());
+        assertThat(window.moment().deployment().get()).isEmpty();
+    }
+
+    private void runTasksUntil(BooleanSupplier condition) throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            Objects.requireNonNull(tasks.poll(30, TimeUnit.SECONDS), "a task for the window")
+                    .run();
+        }
     }
 
     @Test

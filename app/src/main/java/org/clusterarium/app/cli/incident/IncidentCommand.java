@@ -183,7 +183,7 @@ public abstract class IncidentCommand extends BaseCommand {
 
         @Override
         int printIncidents(List<Map.Entry<String, Incident>> found, History history) {
-            console.printResult(() -> IncidentDocument.of(found, words), () -> {
+            console.printResult(() -> document(found), () -> {
                 PrintWriter out = console.out();
                 String period = days == 1 ? "24 hours" : days + " days";
                 out.println((found.isEmpty()
@@ -206,6 +206,13 @@ public abstract class IncidentCommand extends BaseCommand {
                 printEarlier(found.subList(Math.min(MAX_LISTED, found.size()), found.size()));
             });
             return 0;
+        }
+
+        private IncidentDocument.ListDocument document(List<Map.Entry<String, Incident>> found) {
+            try (ProgressNotes _ =
+                    new ProgressNotes(console, "Describing " + Counted.of(found.size(), "incident") + ".")) {
+                return IncidentDocument.of(found, words);
+            }
         }
 
         private void printEarlier(List<Map.Entry<String, Incident>> earlier) {

@@ -51,6 +51,21 @@ class ClusterCommandTest {
     }
 
     @Test
+    void aLongListOfRangesIsFoldedAndJsonHasAll() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
+            String seed = cluster.server(0).address().hostAndPort();
+            for (int slot = 1; slot < 60; slot += 2) {
+                cluster.send(0, "CLUSTER", "DELSLOTS", Integer.toString(slot));
+            }
+
+            execute("cluster", "info", seed);
+            assertThat(out.toString()).contains("slots 0, 2, 4, ", ", 38 and 11 more ranges (--json lists all)");
+            execute("cluster", "info", seed, "--json");
+            assertThat(out.toString()).contains("\"ranges\":\"[0, 2, 4, ", ", 56, 58, 60-546");
+        }
+    }
+
+    @Test
     void aDeadReplicaIsNotCounted() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-node-timeout", "1000")) {
             String seed = cluster.server(0).address().hostAndPort();
