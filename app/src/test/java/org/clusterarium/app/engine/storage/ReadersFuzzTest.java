@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
 import org.clusterarium.model.lesson.ExperimentProblem;
@@ -29,11 +30,13 @@ import org.clusterarium.views.lesson.LessonReader;
 import org.clusterarium.views.words.LogGapWords;
 import org.clusterarium.views.words.LogIncidentWords;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Damaged files are read, or refused with the line that is wrong. No other exception or error comes out of a reader. {@code -Dfuzz.texts} sets the number of
  * inputs of each kind, and {@code -Dfuzz.seed} the seed of the first.
  */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ReadersFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.texts", 300);
     private static final long FIRST_SEED = Long.getLong("fuzz.seed", 1);
