@@ -3,7 +3,6 @@ package org.clusterarium.app.engine.operation.backup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -23,10 +22,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import org.clusterarium.app.engine.connect.DataSource;
+import org.clusterarium.app.engine.keys.WorkerPool;
 import org.clusterarium.app.engine.storage.Json;
 import org.clusterarium.app.engine.storage.OwnerOnly;
 import org.clusterarium.app.engine.storage.TextFiles;
@@ -89,10 +90,15 @@ public final class BackupFiles {
                 masterId.value()));
         boolean isStaged = isOfCluster(file) && Files.exists(folder.resolve(NODES));
         return write(isStaged ? folder.resolve(file.getFileName() + STAGED) : file, part -> {
-            try (OutputStream sink = Files.newOutputStream(part)) {
-                data.download(from, sink);
+            Verification result;
+            // the server needs longer to send the file than this program to read it back, so both happen at once
+            try (GrowingFile growing = new GrowingFile(part);
+                    WorkerPool reader = new WorkerPool()) {
+                Future<Verification> readBack = reader.submit(
+                        () -> BackupScan.readBack(growing, file.getFileName().toString()));
+                growing.fill(sink -> data.download(from, sink));
+                result = WorkerPool.result(readBack);
             }
-            Verification result = BackupScan.readBack(part, file.getFileName().toString());
             if (!isStaged) {
                 retire();
             }

@@ -13,6 +13,7 @@ import org.clusterarium.app.engine.keys.ShardFile;
 import org.clusterarium.app.engine.keys.WorkerPool;
 import org.clusterarium.embeddednode.data.rdb.RdbFile;
 import org.clusterarium.embeddednode.data.rdb.RdbFormatException;
+import org.clusterarium.embeddednode.data.rdb.RdbSource;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.CheckResult;
 import org.clusterarium.model.plan.CopyObstacle;
@@ -68,16 +69,16 @@ public final class BackupScan {
     }
 
     /**
-     * Verifies a file that a backup has just written by reading it as a restore would. Blocks.
+     * Verifies a file that a backup writes by reading it as a restore would. Blocks.
      *
      * @return a fault that lets the backup go on, if the file is sound but a restore would not bring back all its keys
      * @throws RefusedException if the file is damaged
      */
-    static Verification readBack(Path file, String name) throws IOException {
+    static Verification readBack(RdbSource source, String name) throws IOException {
         try {
             BackupScan scan = new BackupScan();
-            scan.add(Shard.read(file, SlotSet.ALL, System.currentTimeMillis()));
-            List<String> modules = scan.content(file, "").modulesWithout(NodeReaders.COMMAND_OF_TYPE.keySet());
+            scan.add(Shard.read(source, SlotSet.ALL, System.currentTimeMillis()));
+            List<String> modules = scan.content(Path.of(""), "").modulesWithout(NodeReaders.COMMAND_OF_TYPE.keySet());
             return modules.isEmpty()
                     ? Verification.passed(CheckResult.CHECKED_BACKUP)
                     : Verification.unverified(CopyObstacle.BACKUP_HAS_MODULES, modules);
@@ -160,28 +161,26 @@ public final class BackupScan {
         private int databases = 1;
 
         static Shard read(BackupFiles.Shard shard, long now) throws IOException {
-            try {
-                return read(shard.file(), shard.slots(), now);
+            try (ShardFile source = new ShardFile(shard.file())) {
+                return read(source, shard.slots(), now);
             } catch (RdbFormatException unread) {
                 throw new RefusedException(
                         ShardFile.reason(shard.file().getFileName().toString(), unread));
             }
         }
 
-        static Shard read(Path path, SlotSet slots, long now) throws IOException {
+        static Shard read(RdbSource source, SlotSet slots, long now) throws IOException {
             Shard found = new Shard();
-            try (ShardFile source = new ShardFile(path)) {
-                RdbFile file = RdbFile.open(source, true);
-                while (file.next()) {
-                    found.add(file, slots, now);
-                }
-                file.requireAllKeys();
-                String memory = file.aux().getOrDefault("used-mem", "");
-                found.memoryBytes = memory.matches("[0-9]{1,18}")
-                        ? Long.parseLong(memory)
-                        : Arrays.stream(found.bytes).sum() + KEY_OVERHEAD_BYTES * found.keys;
-                return found;
+            RdbFile file = RdbFile.open(source, true);
+            while (file.next()) {
+                found.add(file, slots, now);
             }
+            file.requireAllKeys();
+            String memory = file.aux().getOrDefault("used-mem", "");
+            found.memoryBytes = memory.matches("[0-9]{1,18}")
+                    ? Long.parseLong(memory)
+                    : Arrays.stream(found.bytes).sum() + KEY_OVERHEAD_BYTES * found.keys;
+            return found;
         }
 
         private void add(RdbFile file, SlotSet slots, long now) {
@@ -194,7 +193,7 @@ public final class BackupScan {
                 return;
             }
             keysBySlot[slot]++;
-            bytes[slot] += file.key().length + file.valueBytes();
+            bytes[slot] += file.keyLength() + file.valueBytes();
             databases = Math.max(databases, file.database() + 1);
             @Nullable String module = file.module();
             if (module == null) {

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.clusterarium.app.engine.connect.DataSource.KeyWriter;
 import org.clusterarium.app.engine.keys.KeyReading;
+import org.clusterarium.app.engine.keys.ShardFile;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.keyspace.KeySource;
@@ -48,7 +49,9 @@ class RecordedBackupsTest {
             String name, long keys, int version, long newest, boolean hasMarks) throws IOException {
         Path file = backup(name);
 
-        assertThat(BackupScan.readBack(file, name).outcome()).isEqualTo(Verification.Outcome.PASSED);
+        try (ShardFile source = new ShardFile(file)) {
+            assertThat(BackupScan.readBack(source, name).outcome()).isEqualTo(Verification.Outcome.PASSED);
+        }
         assertThat(BackupScan.of(folder).content().keys()).isEqualTo(keys);
         assertThat(BackupScan.of(folder).content().versions())
                 .hasEntrySatisfying(version, some -> assertThat(some.count()).isEqualTo(newest));
