@@ -8,10 +8,15 @@ import org.clusterarium.test.server.Tools;
 final class BuiltProgram {
     private BuiltProgram() {}
 
+    /** The folder with the {@code bin}, {@code conf} and {@code lib} of the build. */
+    static Path built() {
+        return Repository.root().resolve("app/target/dist");
+    }
+
     /** The installed program if it was packaged, otherwise that of the build. */
     static Path path() {
         Path installed = Repository.root().resolve("installer/target/packages/clusterarium/bin/clusterarium");
-        Path built = Repository.root().resolve("app/target/dist/bin/clusterarium");
+        Path built = built().resolve("bin/clusterarium");
         Tools.needThat(built.toFile().canExecute(), "the program is not built: run mvn package or verify");
         return installed.toFile().canExecute() ? installed : built;
     }

@@ -65,7 +65,10 @@ public final class ClassroomSpeed {
         long nanos = switch (arguments[0]) {
             case "cluster" -> time(() -> teacher.start(10, 30));
             case "future" -> teacher.future(teacher.start(10, 30));
-            case "frames" -> teacher.frames(teacher.start(20, 100));
+            case "frames" -> {
+                int nodes = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 200;
+                yield teacher.frames(teacher.start(Math.max(3, nodes / 10), nodes / 2));
+            }
             case "film" -> teacher.film(small);
             default -> throw new IllegalArgumentException("cluster, future, film or frames, not " + arguments[0]);
         };
@@ -116,7 +119,7 @@ public final class ClassroomSpeed {
         return nanos;
     }
 
-    /** The time between two pulses of the window (p95), while a host of 200 nodes dies and the user looks at one node. */
+    /** The time between two pulses of the window (p95), while a host dies and the user looks at one node. */
     private long frames(Deployment simulation) {
         List<Long> pulses = new ArrayList<>();
         List<Long> worked = new ArrayList<>();

@@ -9,12 +9,11 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import org.clusterarium.test.server.CliNode;
+import java.util.Map;
 import org.clusterarium.test.server.Tools;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +81,7 @@ class KeysReportBenchmark {
     }
 
     private void compare(String name, String checkRdb, Format format, int keys) throws IOException {
-        Tools.need("time");
+
         Path file = folder.resolve("dump.rdb");
         write(file, format, keys);
         double[][] theirs = new double[Figure.values().length][ROUNDS];
@@ -105,16 +104,12 @@ class KeysReportBenchmark {
                 .isLessThan(MAX_MEGABYTES);
     }
 
-    private static void measure(double[][] figures, int round, String... command) {
-        List<String> timed = new ArrayList<>(List.of("time", "-f", "measured %e %U %S %M"));
-        timed.addAll(List.of(command));
-        String output = CliNode.run(timed, "");
-        assertThat(output).contains("measured ").containsAnyOf("RDB looks OK", "take about");
-        String[] words =
-                output.substring(output.lastIndexOf("measured ")).strip().split(" ");
-        figures[Figure.WALL.ordinal()][round] = Double.parseDouble(words[1]);
-        figures[Figure.PROCESSOR.ordinal()][round] = Double.parseDouble(words[2]) + Double.parseDouble(words[3]);
-        figures[Figure.MEMORY.ordinal()][round] = Double.parseDouble(words[4]) / 1024;
+    private void measure(double[][] figures, int round, String... command) throws IOException {
+        Measured run = Measured.of(List.of(command), folder, Map.of());
+        assertThat(run.output()).containsAnyOf("RDB looks OK", "take about");
+        figures[Figure.WALL.ordinal()][round] = run.seconds();
+        figures[Figure.PROCESSOR.ordinal()][round] = run.processorSeconds();
+        figures[Figure.MEMORY.ordinal()][round] = run.megabytes();
     }
 
     /** Of 20 keys, 15 are texts, of which three expire, two are numbers, and three are values of the format. */
