@@ -276,7 +276,7 @@
             </configuration>
           </execution>
           <execution>
-            <id>modern-classes</id>
+            <id>cacheable-libraries</id>
             <phase>package</phase>
             <goals>
               <goal>exec</goal>
@@ -286,7 +286,7 @@
               <executable>${java.command}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>${project.basedir}/src/build/ModernClasses.java</argument>
+                <argument>${project.basedir}/src/build/CacheableLibraries.java</argument>
                 <argument>${project.build.directory}/dist/lib</argument>
               </arguments>
             </configuration>
@@ -344,6 +344,7 @@
                   <executable>${java.command}</executable>
                   <arguments>
                     <argument>@${project.build.directory}/dist/conf/jvm.options</argument>
+                    <argument>@${project.build.directory}/dist/conf/long.options</argument>
                     <argument>-Dclusterarium.demo.dir=${project.build.directory}/demo</argument>
                     <argument>--module-path=${project.build.directory}/dist/lib</argument>
                     <argument>--module=org.clusterarium.app/org.clusterarium.app.cli.Main</argument>

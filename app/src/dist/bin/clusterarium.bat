@@ -15,16 +15,12 @@ if not defined java (
     echo clusterarium: no JDK %needed% or newer found. Install one, or set JAVA_HOME to it. 1>&2
     exit /b 1
 )
-set "short="
-if "%~1 %~2"=="lab run" set short="@%dist%\conf\short.options"
-if "%~1"=="cluster" set short="@%dist%\conf\short.options"
-if "%~1 %~2"=="sim run" set short="@%dist%\conf\simulation.options"
-if "%~1 %~2"=="sim forecast" set short="@%dist%\conf\simulation.options"
-if "%~1 %~2"=="sim replay" set short="@%dist%\conf\simulation.options"
-set "thorough="
-if "%~1"=="keys" set "thorough=-XX:TieredStopAtLevel=4"
-if "%~1"=="migrate" set "thorough=-XX:TieredStopAtLevel=4"
-"%java%" "@%dist%\conf\jvm.options" %short% %thorough% %CLUSTERARIUM_OPTS% -p "%dist%\lib" -m org.clusterarium.app/org.clusterarium.app.cli.Main %*
+rem All launchers have this rule: see short.options and long.options.
+set "work=long"
+for %%c in (cluster sentinel incident help version completion) do if "%~1"=="%%c" set "work=short"
+if "%~1 %~2"=="sim forecast" set "work=short"
+for %%c in (backup restore import) do if "%~1 %~2"=="cluster %%c" set "work=long"
+"%java%" "@%dist%\conf\jvm.options" "@%dist%\conf\%work%.options" %CLUSTERARIUM_OPTS% -p "%dist%\lib" -m org.clusterarium.app/org.clusterarium.app.cli.Main %*
 exit /b %ERRORLEVEL%
 
 :consider

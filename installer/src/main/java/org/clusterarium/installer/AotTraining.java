@@ -79,6 +79,7 @@ final class AotTraining {
         command.add(runtime.resolve("bin").resolve("java").toString());
         command.add("-XX:AOTCacheOutput=" + cache);
         command.add("@" + options);
+        command.add("@" + options.resolveSibling(ProgramFiles.LONG_OPTIONS));
         command.addAll(properties);
         command.add("-Dclusterarium.start.rehearse=true");
         command.addAll(List.of("--module", JpackageOptions.MAIN));

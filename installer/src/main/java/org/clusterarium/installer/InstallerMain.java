@@ -115,6 +115,9 @@ public final class InstallerMain {
             Path appFolder = image.resolve(system.programFolder());
             program.copyDocuments(appFolder);
             Files.write(appFolder.resolve(ProgramFiles.OPTIONS), program.options());
+            for (String name : List.of(ProgramFiles.SHORT_OPTIONS, ProgramFiles.LONG_OPTIONS)) {
+                Files.copy(dist.resolve("conf").resolve(name), appFolder.resolve(name));
+            }
             if (system == TargetSystem.LINUX) {
                 Path launcher = image.resolve("bin").resolve(system.programName());
                 Files.copy(sources.resolve("linux").resolve("start"), launcher, StandardCopyOption.REPLACE_EXISTING);

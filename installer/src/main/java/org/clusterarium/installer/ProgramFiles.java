@@ -23,6 +23,11 @@ final class ProgramFiles {
 
     static final String CACHED_OPTIONS = "cached.options";
 
+    /** Names of the files with the options for short commands and for long work, of which each start adds one. */
+    static final String SHORT_OPTIONS = "short.options";
+
+    static final String LONG_OPTIONS = "long.options";
+
     /** Options of every start, as a file that {@code java} reads; beside the cache. */
     static final String OPTIONS = "java.options";
 
@@ -67,11 +72,12 @@ final class ProgramFiles {
     /** Options of jpackage's launcher. */
     List<String> launcherOptions() throws IOException {
         List<String> options = options();
+        options.addAll(optionsIn(LONG_OPTIONS));
         options.add("-XX:AOTCache=" + APPDIR + "/" + CACHE);
         return options;
     }
 
-    /** The options of the launcher without the cache, as the run that makes the cache needs them. */
+    /** The options of every start. */
     List<String> options() throws IOException {
         List<String> options = new ArrayList<>();
         List<String> files = new ArrayList<>(List.of("jvm.options", "installed.options"));
@@ -79,11 +85,15 @@ final class ProgramFiles {
             files.add("linux.options");
         }
         for (String file : files) {
-            Files.readAllLines(dist.resolve("conf").resolve(file)).stream()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .forEach(options::add);
+            options.addAll(optionsIn(file));
         }
         return options;
+    }
+
+    private List<String> optionsIn(String file) throws IOException {
+        return Files.readAllLines(dist.resolve("conf").resolve(file)).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
     }
 
     /** Copies what lies beside the jars: notices of libraries, man pages, completion for shells and the systemd unit. */

@@ -36,6 +36,9 @@ public final class Main {
 
     private static final Set<String> WITHOUT_SUBCOMMANDS = Set.of("migrate", "watch");
 
+    /** Set by {@code make-cache}: commands that run before the real one, with semicolons between them and commas between their words. */
+    private static final String REHEARSED = "clusterarium.start.commands";
+
     private static final int WRONG_USAGE = 2;
 
     private Main() {}
@@ -56,6 +59,7 @@ public final class Main {
         if (!areDecoded(arguments, new Console(out, err, json))) {
             System.exit(WRONG_USAGE);
         }
+        rehearse(System.getProperty(REHEARSED, ""), environment);
         // a plain start does not need to load picocli
         int status = arguments.length == 0
                 ? WindowLauncher.load().open(environment, new Console(out, err, false), Optional.empty())
@@ -68,6 +72,16 @@ public final class Main {
             Runtime.getRuntime().halt(exitCode);
         }
         System.exit(exitCode);
+    }
+
+    /** An AOT cache holds the classes of a single run, so that run must do the work of several commands. */
+    private static void rehearse(String commands, Environment environment) {
+        if (!commands.isEmpty()) {
+            for (String command : commands.split(";", -1)) {
+                String[] words = command.split(",", -1);
+                ClusterariumCommand.commandLine(environment, words).execute(words);
+            }
+        }
     }
 
     /** Java puts U+FFFD for each byte of an argument that the locale cannot decode. Such an argument would name another key or file, so this prints the cause. */

@@ -22,7 +22,7 @@ final class TimeRule {
     /** What only a person or a command asks for, the history, and the heap of the process. */
     private static final String BESIDE_THE_WATCH =
             ".*[.$](AddressGuess|ConnectionTester|HotKeyFinder|JoinCandidates|KeyFormat|MappedSurvey"
-                    + "|NodeInvestigator|OutsideServer|SessionConsole|Recorder|DeploymentRecorder|HeapTrimmer)\\b.*";
+                    + "|NodeInvestigator|OutsideServer|SessionConsole|Recorder|DeploymentRecorder)\\b.*";
 
     private static final Pattern REAL_TIME = Pattern.compile(String.join(
             "|",

@@ -95,10 +95,10 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     }
 
     private void run() {
-        HeapTrimmer heap = new HeapTrimmer();
+
         while (!isClosed) {
             watched.values().forEach(this::evaluate);
-            heap.consider();
+
             time.pause(PACE);
         }
     }
