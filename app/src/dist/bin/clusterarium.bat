@@ -15,11 +15,13 @@ if not defined java (
     echo clusterarium: no JDK %needed% or newer found. Install one, or set JAVA_HOME to it. 1>&2
     exit /b 1
 )
-rem All launchers have this rule: see short.options and long.options.
+rem All launchers have this rule: see short.options, long.options and bulk.options.
 set "work=long"
 for %%c in (cluster sentinel incident help version completion) do if "%~1"=="%%c" set "work=short"
 if "%~1 %~2"=="sim forecast" set "work=short"
-for %%c in (backup restore import) do if "%~1 %~2"=="cluster %%c" set "work=long"
+for %%c in (backup restore import) do if "%~1 %~2"=="cluster %%c" set "work=bulk"
+for %%c in (keys migrate) do if "%~1"=="%%c" set "work=bulk"
+if "%~1 %~2"=="sim run" set "work=bulk"
 "%java%" "@%dist%\conf\jvm.options" "@%dist%\conf\%work%.options" %CLUSTERARIUM_OPTS% -p "%dist%\lib" -m org.clusterarium.app/org.clusterarium.app.cli.Main %*
 exit /b %ERRORLEVEL%
 

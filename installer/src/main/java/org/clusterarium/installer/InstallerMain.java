@@ -115,7 +115,8 @@ public final class InstallerMain {
             Path appFolder = image.resolve(system.programFolder());
             program.copyDocuments(appFolder);
             Files.write(appFolder.resolve(ProgramFiles.OPTIONS), program.options());
-            for (String name : List.of(ProgramFiles.SHORT_OPTIONS, ProgramFiles.LONG_OPTIONS)) {
+            for (String name :
+                    List.of(ProgramFiles.SHORT_OPTIONS, ProgramFiles.LONG_OPTIONS, ProgramFiles.BULK_OPTIONS)) {
                 Files.copy(dist.resolve("conf").resolve(name), appFolder.resolve(name));
             }
             if (system == TargetSystem.LINUX) {

@@ -23,10 +23,12 @@ final class ProgramFiles {
 
     static final String CACHED_OPTIONS = "cached.options";
 
-    /** Names of the files with the options for short commands and for long work, of which each start adds one. */
+    /** Names of the files with the options for short commands, long work and bulk work, of which each start adds one. */
     static final String SHORT_OPTIONS = "short.options";
 
     static final String LONG_OPTIONS = "long.options";
+
+    static final String BULK_OPTIONS = "bulk.options";
 
     /** Options of every start, as a file that {@code java} reads; beside the cache. */
     static final String OPTIONS = "java.options";

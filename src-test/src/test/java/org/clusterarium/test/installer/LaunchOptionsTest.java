@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One rule chooses between the options for short commands and those for long work. */
+/** One rule chooses between the options for short commands, for long work and for bulk work. */
 class LaunchOptionsTest {
     @ParameterizedTest
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it starts the shell script")
@@ -22,7 +22,8 @@ class LaunchOptionsTest {
         "cluster check,Serial",
         "cluster,Serial",
         "version,Serial",
-        "cluster backup,G1",
+        "cluster backup,Serial",
+        "lab run,G1",
         "watch,G1",
         "lesson.md,G1"
     })
