@@ -31,9 +31,9 @@ final class VirtualGateway implements ClusterGateway {
     private final Map<SimulatedNode, Connection> clients = new HashMap<>();
     private CommandCount count = new CommandCount();
 
-    /** @param powerCuts of the node's host when the connection was opened */
     private Optional<VirtualGateway> companion = Optional.empty();
 
+    /** @param powerCuts of the node's host when the connection was opened */
     private record Connection(SimulatedClient client, int powerCuts) {}
 
     private VirtualGateway(
@@ -122,7 +122,8 @@ final class VirtualGateway implements ClusterGateway {
             return known.client();
         }
         SimulatedClient fresh = connector.apply(node);
-        // a connection takes memory, and the memory that is shown must not depend on when someone looks at a key
+        // a connection takes memory, and the memory that is shown must not depend on when someone first uses the other
+        // gateway
         companion.ifPresent(other -> other.client(node));
         clients.put(node, new Connection(fresh, powerCuts));
         if (known != null) {

@@ -92,10 +92,13 @@ public final class VirtualLab implements Deployment, LabActions.Source {
                 .map(origin -> RecordedTimeline.copyOf(origin.from().timeline(), origin.atMicros()))
                 .orElseGet(RecordedTimeline::new);
         observerGateway = VirtualGateway.observer(simulation, clock, OBSERVER_SEED + 1);
-        follower = new KeyFollower(timeline, simulation::nowMicros, run.operator(), observerGateway);
+        // all that writes the timeline has a gateway of its own, so that no other reader shifts its random delays
+        VirtualGateway recorder =
+                VirtualGateway.observer(simulation, clock, OBSERVER_SEED).countingWith(observerGateway);
+        follower = new KeyFollower(timeline, simulation::nowMicros, run.operator(), recorder);
         watch = new VirtualWatch(
                 run,
-                VirtualGateway.observer(simulation, clock, OBSERVER_SEED).countingWith(observerGateway),
+                recorder,
                 timeline,
                 follower,
                 hosts -> options.scenario().stage() instanceof Scenario.NewDeployment(LabOptions shape)

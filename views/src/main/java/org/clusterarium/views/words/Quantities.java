@@ -41,7 +41,7 @@ public final class Quantities {
         // from here on, thousands would be rounded to 1,000k
         boolean isMillions = size >= 999_500;
         double scaled = isMillions ? value / 1e6 : value / 1e3;
-        return String.format(locale, Math.abs(scaled) < 10 ? "%.1f" : "%,.0f", scaled) + (isMillions ? "M" : "k");
+        return (Math.abs(scaled) < 10 ? tenths(scaled) : count(scaled)) + (isMillions ? "M" : "k");
     }
 
     /** Formats a size in the largest fitting binary unit, e.g. {@code 1.4 MiB}. */
@@ -56,7 +56,12 @@ public final class Quantities {
             value /= KIB;
             unit++;
         }
-        return String.format(locale, "%.1f %s", value, UNITS[unit]);
+        return tenths(value) + " " + UNITS[unit];
+    }
+
+    /** Rounds first, because the formatter of the web page rounds a half to the even digit, and that of the JVM rounds it up. */
+    private String tenths(double value) {
+        return String.format(locale, "%.1f", Math.round(value * 10) / 10.0);
     }
 
     /** A round number in few letters, e.g. {@code 20}, {@code 1.5k}, {@code 2M}. */
