@@ -294,7 +294,13 @@ class LabNodesWindowTest {
                     .node()
                     .set(Optional.of(lab.nodes().getLast().id())));
             window.press("wizard.failover");
-            begin(window);
+            window.click("wizard-next");
+            window.node("operation-apply");
+            // the kill can come when the last write has reached only the other replica
+            if (window.isShown("staged-accept-LOSE_WRITES")) {
+                window.click("staged-accept-LOSE_WRITES");
+            }
+            window.click("operation-apply");
             window.node("operation-confirm-go");
             assertThat(window.isShown("operation-confirm-name")).isFalse();
             window.picture("lab-plain-confirm");
