@@ -251,6 +251,13 @@ class LabNodesWindowTest {
         window.click("operation-apply");
     }
 
+    private static void acceptLossIfAsked(ConnectedWindow window) {
+        window.node("operation-apply");
+        if (window.isShown("staged-accept-LOSE_WRITES")) {
+            window.click("staged-accept-LOSE_WRITES");
+        }
+    }
+
     private static void finish(ConnectedWindow window) {
         Await.until(
                 "the plan is done",
@@ -295,11 +302,8 @@ class LabNodesWindowTest {
                     .set(Optional.of(lab.nodes().getLast().id())));
             window.press("wizard.failover");
             window.click("wizard-next");
-            window.node("operation-apply");
             // the kill can come when the last write has reached only the other replica
-            if (window.isShown("staged-accept-LOSE_WRITES")) {
-                window.click("staged-accept-LOSE_WRITES");
-            }
+            acceptLossIfAsked(window);
             window.click("operation-apply");
             window.node("operation-confirm-go");
             assertThat(window.isShown("operation-confirm-name")).isFalse();
@@ -503,7 +507,8 @@ class LabNodesWindowTest {
             window.awaitText("doctor", "Make one a replica");
             window.onFx(() -> ((Button) window.find(".doctor-action").getFirst()).fire());
             window.click("wizard-next");
-            window.node("operation-apply");
+            // the client writes to either master, so that the old one can have more keys by now
+            acceptLossIfAsked(window);
             window.picture("lab-split-plan-" + isSimulated);
             window.click("operation-apply");
             if (window.isShown("operation-confirm-go")) {
