@@ -189,9 +189,10 @@ public final class Membership {
      * @param other how the second does
      */
     public static boolean areRivals(ClusterTopology one, ClusterTopology other) {
-        return !locatedSlots(one).and(locatedSlots(other)).isEmpty()
-                && hasNoOwnerListedIn(one, other)
-                && hasNoOwnerListedIn(other, one);
+        // the slots come last: a repair asks this of each pair of nodes, and their first owner settles it as a rule
+        return hasNoOwnerListedIn(one, other)
+                && hasNoOwnerListedIn(other, one)
+                && !locatedSlots(one).and(locatedSlots(other)).isEmpty();
     }
 
     /** The slots whose owners have an address. An owner without an address cannot meet other nodes. */
