@@ -2,6 +2,7 @@ package org.clusterarium.model.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.IntToLongFunction;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Pacing;
@@ -29,6 +30,38 @@ class MigrateTuningTest {
         BatchSize size = settle(new MigrateTuning(20_000, NODE_TIMEOUT_MILLIS), 5_000);
         assertThat(size.keys()).isEqualTo(4);
         assertThat(size.limits().listedKeys()).isEqualTo(40);
+    }
+
+    /** Each command then takes longer than any batch should, also with one key. */
+    @ParameterizedTest
+    @ValueSource(longs = {21_000, 80_000})
+    void aFarTargetStillGetsManyKeysAtOnce(long targetMicros) {
+        MigrateTuning tuning = new MigrateTuning(0, NODE_TIMEOUT_MILLIS);
+        assertThat(play(tuning, 30, keys -> targetMicros + 10L * keys).keys()).isBetween(100, 200);
+    }
+
+    /** A target in another zone is too far for the rule by which batches grow. */
+    @Test
+    void batchesRecoverFromAStallAtAnyDistanceOfTheTarget() {
+        Seeds.each(300, random -> {
+            long targetMicros = random.nextLong(100_000);
+            long stallMicros = random.nextLong(200_000, 2_000_000);
+            MigrateTuning tuning = new MigrateTuning(random.nextLong(20_000), NODE_TIMEOUT_MILLIS);
+            play(tuning, random.nextInt(2, 10), keys -> targetMicros + 10L * keys);
+            play(tuning, random.nextInt(1, 4), keys -> stallMicros);
+            assertThat(play(tuning, 60, keys -> targetMicros + 10L * keys).keys())
+                    .isBetween(32, 300);
+        });
+    }
+
+    @Test
+    void aProbeEndsIfItsCommandsCannotBeMeasured() {
+        MigrateTuning tuning = new MigrateTuning(0, NODE_TIMEOUT_MILLIS);
+        assertThat(play(tuning, 2, keys -> 5_000L * keys).keys()).isEqualTo(1);
+        for (int reply = 0; reply < 4; reply++) {
+            tuning.measured(new NodeReply.Error("NOPERM"));
+        }
+        assertThat(tuning.size(OperationPace.FULL).keys()).isEqualTo(4);
     }
 
     @Test
@@ -68,11 +101,15 @@ class MigrateTuningTest {
     }
 
     private BatchSize settle(MigrateTuning tuning, long microsPerKey) {
-        for (int round = 0; round < 10; round++) {
+        return play(tuning, 10, keys -> keys * microsPerKey);
+    }
+
+    private BatchSize play(MigrateTuning tuning, int rounds, IntToLongFunction microsOfKeys) {
+        for (int round = 0; round < rounds; round++) {
             int keys = tuning.size(OperationPace.FULL).keys();
             tuning.moved(1, keys);
             calls++;
-            micros += keys * microsPerKey;
+            micros += microsOfKeys.applyAsLong(keys);
             tuning.measured(NodeReply.Text.of(
                     "# Commandstats\r\ncmdstat_migrate:calls=" + calls + ",usec=" + micros + ",usec_per_call=1.00"));
         }
