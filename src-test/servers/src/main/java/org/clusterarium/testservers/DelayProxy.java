@@ -18,12 +18,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** A distance in front of a server on this computer. It delays bytes in both directions, and does not limit how many are on their way. */
 public final class DelayProxy implements AutoCloseable {
     private static final int BUFFER = 64 << 10;
     private static final byte[] END = {};
+    private static final Pattern BEGIN_OF_MIGRATE =
+            Pattern.compile("(\\*[23]\r\n\\$4\r\nAUTH\r\n[^*]*)?\\*2\r\n\\$6\r\nSELECT");
 
     private final ServerSocket listening;
     private final NodeAddress target;
@@ -65,7 +68,7 @@ public final class DelayProxy implements AutoCloseable {
         oneWayNanos = roundTrip.toNanos() / 2;
     }
 
-    /** Does not delay the connections of MIGRATE, which begin with SELECT. Servers that announce proxies then stay near each other. */
+    /** Does not delay the connections of MIGRATE, which begin with SELECT, or with a login and SELECT at once. Servers that announce proxies then stay near each other. */
     public DelayProxy sparingMigrate() {
         sparesMigrate = true;
         return this;
@@ -121,8 +124,9 @@ public final class DelayProxy implements AutoCloseable {
                 onDeparture.run();
                 if (isSpared.get() == null) {
                     isSpared.set(sparesMigrate
-                            && new String(buffer, 0, count, StandardCharsets.ISO_8859_1)
-                                    .startsWith("*2\r\n$6\r\nSELECT"));
+                            && BEGIN_OF_MIGRATE
+                                    .matcher(new String(buffer, 0, count, StandardCharsets.ISO_8859_1))
+                                    .lookingAt());
                 }
                 road.add(new Parcel(
                         Arrays.copyOf(buffer, count),
