@@ -28,6 +28,10 @@ final class BreadthSite implements AutoCloseable {
     private static final int BUS_OFFSET = 10_000;
     private static final int VALUE_BYTES = 100;
     private static final int WAIT_SECONDS = 300;
+    private static final String LETTERS = new SplittableRandom(1)
+            .ints(1 << 16, 'a', 'z' + 1)
+            .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+            .toString();
 
     final Path folder;
     private final Duration delay;
@@ -156,14 +160,7 @@ final class BreadthSite implements AutoCloseable {
                                         slots.apply(i).stream().mapToObj(Integer::toString))
                                 .toArray(String[]::new));
             }
-            for (Server earlier : all.subList(0, i)) {
-                ask(
-                        node,
-                        "CLUSTER",
-                        "MEET",
-                        earlier.announced().host(),
-                        Integer.toString(earlier.announced().port()));
-            }
+            meet(all.get(i), all.subList(0, i));
         }
         awaitAgreement(all, 0);
         for (int i = 0; i < masters; i++) {
@@ -174,9 +171,22 @@ final class BreadthSite implements AutoCloseable {
                     "REPLICATE",
                     all.get(i).node().id());
         }
+        // gossip does not tell roles, so that each node would wait for a message of each replica
+        all.subList(masters, size).forEach(replica -> meet(replica, all));
         all.subList(masters, size).forEach(BreadthSite::awaitSync);
         awaitAgreement(all, masters);
         return all;
+    }
+
+    private static void meet(Server server, List<Server> others) {
+        for (Server other : others) {
+            ask(
+                    server.node(),
+                    "CLUSTER",
+                    "MEET",
+                    other.announced().host(),
+                    Integer.toString(other.announced().port()));
+        }
     }
 
     static void ask(CliNode node, String... command) {
@@ -220,9 +230,8 @@ final class BreadthSite implements AutoCloseable {
                 List<String> command = new ArrayList<>(List.of("MSET"));
                 for (int key = slot; key < keys; key += HashSlot.COUNT) {
                     command.add("key:" + HashTags.of(slot) + key);
-                    command.add(random.ints(VALUE_BYTES, 'a', 'z' + 1)
-                            .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                            .toString());
+                    int from = random.nextInt(LETTERS.length() - VALUE_BYTES);
+                    command.add(LETTERS.substring(from, from + VALUE_BYTES));
                 }
                 assertThat(client.call(command)).isEqualTo("OK");
             }
