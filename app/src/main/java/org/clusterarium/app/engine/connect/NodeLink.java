@@ -50,6 +50,9 @@ final class NodeLink {
         CompletableFuture<StatefulRedisConnection<byte[], byte[]>> known = current;
         if (known != null && isUsable(known)) {
             return known;
+        } else if (known != null) {
+            // lettuce keeps a lost connection until it is closed
+            known.thenCompose(StatefulRedisConnection::closeAsync).exceptionally(failure -> null);
         }
         CompletableFuture<StatefulRedisConnection<byte[], byte[]>> attempt =
                 connector.get().toCompletableFuture();
