@@ -1,8 +1,11 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -18,6 +21,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.StepObstacle;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /** {@link PlanStep.Configure}. A server without a file, or whose file this user may not write, keeps the value until it restarts. */
@@ -38,7 +42,7 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
             awaitAof(io);
         }
         if (step.rewrite()) {
-            io.progress().verifications = List.of(rewrite(io, step.node()));
+            io.progress().verifications = rewrite(io, List.of(step.node()));
         }
     }
 
@@ -96,16 +100,36 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
         }
     }
 
-    /** Sends CONFIG REWRITE, and returns the outcome. */
-    static Verification rewrite(StepIo io, NodeId server) {
-        InfoReply info = InfoReply.of(io.ask(server, StepIo.INFO));
-        Set<WriteObstacle> found = NodeInfo.of(info).obstacles();
-        List<NodeId> node = List.of(server);
-        // CONFIG REWRITE would also save an appendonly that has no file yet
-        if (found.contains(WriteObstacle.AOF_REWRITE) || found.contains(WriteObstacle.AOF_MISSING)) {
-            return Verification.passed(CheckResult.CHECKED_REWRITE_SKIPPED, node);
+    /** Sends CONFIG REWRITE to all these servers at once, and returns the outcome at each. */
+    static List<Verification> rewrite(StepIo io, List<NodeId> servers) {
+        List<NodeAddress> addresses =
+                servers.stream().map(io.context()::addressOf).toList();
+        List<InfoReply> infos =
+                io.askEach(addresses, StepIo.INFO).stream().map(InfoReply::of).toList();
+        List<NodeAddress> ready = IntStream.range(0, servers.size())
+                .filter(i -> mayRewrite(infos.get(i)))
+                .mapToObj(addresses::get)
+                .toList();
+        Iterator<NodeReply> written =
+                io.askEach(ready, ServerRole.CONFIG_REWRITE).iterator();
+        List<Verification> outcomes = new ArrayList<>();
+        for (int i = 0; i < servers.size(); i++) {
+            List<NodeId> node = List.of(servers.get(i));
+            outcomes.add(
+                    mayRewrite(infos.get(i))
+                            ? outcome(node, infos.get(i), written.next())
+                            : Verification.passed(CheckResult.CHECKED_REWRITE_SKIPPED, node));
         }
-        NodeReply written = io.ask(server, ServerRole.CONFIG_REWRITE);
+        return outcomes;
+    }
+
+    /** CONFIG REWRITE would also save an appendonly that has no file yet. */
+    private static boolean mayRewrite(InfoReply info) {
+        Set<WriteObstacle> found = NodeInfo.of(info).obstacles();
+        return !found.contains(WriteObstacle.AOF_REWRITE) && !found.contains(WriteObstacle.AOF_MISSING);
+    }
+
+    private static Verification outcome(List<NodeId> node, InfoReply info, NodeReply written) {
         if (written.isOk()) {
             return Verification.passed(CheckResult.CHECKED_REWRITE, 1L);
         }

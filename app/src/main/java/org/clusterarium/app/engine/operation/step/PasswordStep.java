@@ -1,10 +1,13 @@
 package org.clusterarium.app.engine.operation.step;
 
 import static org.clusterarium.app.engine.operation.step.UserAccounts.require;
+import static org.clusterarium.app.engine.operation.step.UserAccounts.requireEach;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -29,6 +32,7 @@ import org.clusterarium.model.topology.NodeId;
 /** {@link PlanStep.ChangePassword}. At each moment, every server accepts every password that a replica, a Sentinel or this program sends. */
 record PasswordStep(StepContext context, PlanStep.ChangePassword step) implements Step {
     private static final String DEFAULT_USER = "default";
+    private static final NodeCommand SAVE_USERS = NodeCommand.of("ACL", "SAVE");
 
     @Override
     public void needs(RequiredRights rights) {
@@ -101,11 +105,7 @@ record PasswordStep(StepContext context, PlanStep.ChangePassword step) implement
 
     private void add(StepIo io, UserAccounts accounts) {
         String label = nextLabel();
-        for (NodeAddress server : accounts.labels().keySet()) {
-            if (!accounts.accepts(server, label)) {
-                setUser(io, server, now -> now.contains(label), "#" + nextHash());
-            }
-        }
+        setUser(io, accounts.thatAccept(label, false), now -> now.contains(label), "#" + nextHash());
     }
 
     /** Also catches up with servers that have joined or restarted since the stage before. */
@@ -135,12 +135,10 @@ record PasswordStep(StepContext context, PlanStep.ChangePassword step) implement
 
     /** @param password is asked only if a replica or Sentinel logs in as the user */
     private void use(StepIo io, UserAccounts accounts, Supplier<String> password) {
-        for (NodeAddress server : accounts.servers().values()) {
-            // a master needs it too, for the time after a failover
-            if (isUser(setting(io, server, "masteruser"))
-                    && !setting(io, server, "masterauth").isEmpty()) {
-                configure(io, server, "masterauth", password.get());
-            }
+        // a master needs it too, for the time after a failover
+        List<NodeAddress> followers = withSetting(io, loggingIn(io, accounts), "masterauth", own -> !own.isEmpty());
+        if (!followers.isEmpty()) {
+            configure(io, followers, "masterauth", password.get());
         }
         for (NodeAddress sentinel : step.sentinels()) {
             if (accounts.isUsedBySentinels()) {
@@ -168,17 +166,18 @@ record PasswordStep(StepContext context, PlanStep.ChangePassword step) implement
         List<NodeAddress> all = List.copyOf(accounts.labels().keySet());
         io.await(CompletableFuture.runAsync(() -> held().adopt(step.user(), all), Thread::startVirtualThread));
         // one command, so that the user is never without a password
-        all.forEach(server -> setUser(io, server, List.of(nextLabel())::equals, "resetpass", "#" + nextHash()));
-        for (NodeAddress server : accounts.servers().values()) {
+        setUser(io, all, List.of(nextLabel())::equals, "resetpass", "#" + nextHash());
+        if (step.user().equals(DEFAULT_USER)) {
             // the old password would stay in the file
-            if (step.user().equals(DEFAULT_USER)
-                    && !setting(io, server, "requirepass").isEmpty()) {
-                configure(io, server, "requirepass", next());
-            }
+            configure(
+                    io,
+                    withSetting(io, accounts.servers().values(), "requirepass", own -> !own.isEmpty()),
+                    "requirepass",
+                    next());
         }
         save(io, accounts);
         // a server that restarted before it had saved has the old password again
-        all.forEach(server -> readBack(io, server, List.of(nextLabel())::equals));
+        readBack(io, all, List.of(nextLabel())::equals);
     }
 
     private void removeNew(StepIo io, UserAccounts accounts) {
@@ -189,50 +188,54 @@ record PasswordStep(StepContext context, PlanStep.ChangePassword step) implement
             }
         });
         // a server that has restarted since the stage before may send the new password again
-        if (accounts.servers().values().stream()
-                .anyMatch(server -> isUser(setting(io, server, "masteruser"))
-                        && setting(io, server, "masterauth").equals(label))) {
+        if (!withSetting(io, loggingIn(io, accounts), "masterauth", label::equals)
+                .isEmpty()) {
             useOld(io, accounts);
         }
-        for (NodeAddress server : accounts.labels().keySet()) {
-            if (accounts.accepts(server, label)) {
-                setUser(io, server, now -> !now.contains(label), "!" + nextHash());
-            }
-        }
+        setUser(io, accounts.thatAccept(label, true), now -> !now.contains(label), "!" + nextHash());
         save(io, accounts);
-        accounts.labels().keySet().forEach(server -> readBack(io, server, now -> !now.contains(label)));
+        readBack(io, accounts.labels().keySet(), now -> !now.contains(label));
     }
 
-    private void setUser(StepIo io, NodeAddress server, Predicate<List<String>> isDone, String... rules) {
-        require(
-                io,
-                server,
-                NodeCommand.of(
-                        "ACL",
-                        Stream.concat(Stream.of("SETUSER", step.user()), Stream.of(rules))
-                                .toArray(String[]::new)));
-        readBack(io, server, isDone);
+    private void setUser(StepIo io, List<NodeAddress> servers, Predicate<List<String>> isDone, String... rules) {
+        String[] words = Stream.concat(Stream.of("SETUSER", step.user()), Stream.of(rules))
+                .toArray(String[]::new);
+        requireEach(io, servers, NodeCommand.of("ACL", words));
+        readBack(io, servers, isDone);
     }
 
-    private void readBack(StepIo io, NodeAddress server, Predicate<List<String>> isDone) {
-        if (!isDone.test(UserAccounts.labelsAt(io, server, step.user()))) {
-            throw new RefusedException(ConfigObstacle.PASSWORD_NOT_TAKEN, server.hostAndPort());
+    private void readBack(StepIo io, Collection<NodeAddress> servers, Predicate<List<String>> isDone) {
+        UserAccounts.labelsAt(io, servers, step.user()).forEach((server, labels) -> {
+            if (!isDone.test(labels)) {
+                throw new RefusedException(ConfigObstacle.PASSWORD_NOT_TAKEN, server.hostAndPort());
+            }
+        });
+    }
+
+    private void configure(StepIo io, List<NodeAddress> servers, String option, String password) {
+        requireEach(io, servers, NodeCommand.of("CONFIG", "SET", option, password));
+        List<NodeAddress> unchanged = withSetting(io, servers, option, Predicate.not(held().label(password)::equals));
+        if (!unchanged.isEmpty()) {
+            throw new RefusedException(
+                    ConfigObstacle.PASSWORD_NOT_TAKEN, unchanged.getFirst().hostAndPort());
         }
     }
 
-    private void configure(StepIo io, NodeAddress server, String option, String password) {
-        require(io, server, NodeCommand.of("CONFIG", "SET", option, password));
-        if (!setting(io, server, option).equals(held().label(password))) {
-            throw new RefusedException(ConfigObstacle.PASSWORD_NOT_TAKEN, server.hostAndPort());
-        }
+    /** The servers that would log in at a master as the user. */
+    private List<NodeAddress> loggingIn(StepIo io, UserAccounts accounts) {
+        return withSetting(io, accounts.servers().values(), "masteruser", this::isUser);
     }
 
     private boolean isUser(String configured) {
         return step.user().equals(configured.isEmpty() ? DEFAULT_USER : configured);
     }
 
-    private static String setting(StepIo io, NodeAddress server, String option) {
-        return value(require(io, server, NodeCommand.of("CONFIG", "GET", option)));
+    private static List<NodeAddress> withSetting(
+            StepIo io, Collection<NodeAddress> servers, String option, Predicate<String> isWanted) {
+        return requireEach(io, servers, NodeCommand.of("CONFIG", "GET", option)).entrySet().stream()
+                .filter(reply -> isWanted.test(value(reply.getValue())))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private static String value(NodeReply pair) {
@@ -242,14 +245,17 @@ record PasswordStep(StepContext context, PlanStep.ChangePassword step) implement
     /** A server that cannot save does not stop the change: its files are often managed elsewhere. */
     private void save(StepIo io, UserAccounts accounts) {
         List<NodeAddress> unsaved = new ArrayList<>();
-        accounts.servers().forEach((node, server) -> {
-            boolean hasSavedUsers = saveUsers(io, server);
-            if (ConfigureStep.rewrite(io, node).what().what() != CheckResult.CHECKED_REWRITE || !hasSavedUsers) {
-                unsaved.add(server);
+        List<NodeAddress> servers = List.copyOf(accounts.servers().values());
+        List<NodeReply> users = io.askEach(servers, SAVE_USERS);
+        List<Verification> files =
+                ConfigureStep.rewrite(io, List.copyOf(accounts.servers().keySet()));
+        for (int i = 0; i < servers.size(); i++) {
+            if (files.get(i).what().what() != CheckResult.CHECKED_REWRITE || !hasSaved(users.get(i))) {
+                unsaved.add(servers.get(i));
             }
-        });
+        }
         for (NodeAddress sentinel : step.sentinels()) {
-            boolean hasSavedUsers = !accounts.labels().containsKey(sentinel) || saveUsers(io, sentinel);
+            boolean hasSavedUsers = !accounts.labels().containsKey(sentinel) || hasSaved(io.ask(sentinel, SAVE_USERS));
             if (!io.ask(sentinel, NodeCommand.of("SENTINEL", "FLUSHCONFIG")).isOk() || !hasSavedUsers) {
                 unsaved.add(sentinel);
             }
@@ -260,8 +266,7 @@ record PasswordStep(StepContext context, PlanStep.ChangePassword step) implement
     }
 
     /** Without an ACL file, the users are part of the configuration file. */
-    private static boolean saveUsers(StepIo io, NodeAddress server) {
-        NodeReply reply = io.ask(server, NodeCommand.of("ACL", "SAVE"));
+    private static boolean hasSaved(NodeReply reply) {
         return reply.isOk() || reply.complaint().contains("not configured to use an ACL file");
     }
 }

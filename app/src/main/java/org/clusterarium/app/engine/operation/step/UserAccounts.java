@@ -1,8 +1,10 @@
 package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,20 +50,20 @@ record UserAccounts(
     /** @throws RefusedException if a server or Sentinel does not answer, or a server lacks the user */
     static UserAccounts read(StepIo io, PlanStep.ChangePassword step) {
         Map<NodeId, NodeAddress> servers = new LinkedHashMap<>();
-        Map<NodeAddress, List<String>> labels = new LinkedHashMap<>();
-        for (NodeId node : members(io.context())) {
-            NodeAddress server = io.context().addressOf(node);
-            servers.put(node, server);
-            labels.put(server, labels(require(io, server, USERS), step.user()));
-            if (labels.get(server).isEmpty()) {
+
+        members(io.context()).forEach(node -> servers.put(node, io.context().addressOf(node)));
+        Map<NodeAddress, List<String>> labels = labelsAt(io, servers.values(), step.user());
+        servers.forEach((node, server) -> {
+            if (labels.getOrDefault(server, List.of()).isEmpty()) {
                 throw new RefusedException(ConfigObstacle.NO_PASSWORD_TO_CHANGE, node, step.user());
             }
-        }
+        });
         List<String> ofServers = labels.values().stream().flatMap(List::stream).toList();
         for (NodeAddress sentinel : step.sentinels()) {
             // Sentinels have users since 6.2
-            List<String> own =
-                    io.ask(sentinel, USERS).isUnknownCommand() ? List.of() : labelsAt(io, sentinel, step.user());
+            List<String> own = io.ask(sentinel, USERS).isUnknownCommand()
+                    ? List.of()
+                    : labels(require(io, sentinel, USERS), step.user());
             if (!Collections.disjoint(own, ofServers)) {
                 labels.put(sentinel, own);
             }
@@ -72,8 +74,10 @@ record UserAccounts(
                 !io.context().isCluster() && isUsedBySentinels(io, step, List.copyOf(servers.values())));
     }
 
-    static List<String> labelsAt(StepIo io, NodeAddress server, String user) {
-        return labels(require(io, server, USERS), user);
+    static Map<NodeAddress, List<String>> labelsAt(StepIo io, Collection<NodeAddress> servers, String user) {
+        Map<NodeAddress, List<String>> labels = new LinkedHashMap<>();
+        requireEach(io, servers, USERS).forEach((server, users) -> labels.put(server, labels(users, user)));
+        return labels;
     }
 
     private static List<String> labels(NodeReply users, String user) {
@@ -88,8 +92,8 @@ record UserAccounts(
         Deadline deadline = io.deadline(RECONNECT_TIMEOUT);
         while (true) {
             Map<String, String> users = new HashMap<>();
-            for (NodeAddress server : servers) {
-                SENTINEL.matcher(require(io, server, SUBSCRIBERS).text().orElse(""))
+            for (NodeReply clients : requireEach(io, servers, SUBSCRIBERS).values()) {
+                SENTINEL.matcher(clients.text().orElse(""))
                         .results()
                         .forEach(found -> users.put(found.group(1), found.group(2)));
             }
@@ -104,12 +108,30 @@ record UserAccounts(
 
     /** Sends a command that a server or Sentinel must accept. */
     static NodeReply require(StepIo io, NodeAddress server, NodeCommand command) {
-        NodeReply reply = io.ask(server, command);
+        return accepted(server, command, io.ask(server, command));
+    }
+
+    /** Sends a command that all must accept, in one round trip. The replies are in the order of the servers. */
+    static Map<NodeAddress, NodeReply> requireEach(StepIo io, Collection<NodeAddress> servers, NodeCommand command) {
+        Iterator<NodeReply> replies = io.askEach(List.copyOf(servers), command).iterator();
+        Map<NodeAddress, NodeReply> byServer = new LinkedHashMap<>();
+        servers.forEach(server -> byServer.put(server, accepted(server, command, replies.next())));
+        return byServer;
+    }
+
+    private static NodeReply accepted(NodeAddress server, NodeCommand command, NodeReply reply) {
         if (!reply.isOk()) {
             throw new RefusedException(
                     StepObstacle.REFUSES, server.hostAndPort(), command.words(), Reason.fromReply(reply));
         }
         return reply;
+    }
+
+    /** The servers and Sentinels that accept the password with this label, or those that do not. */
+    List<NodeAddress> thatAccept(String label, boolean isAccepted) {
+        return labels.keySet().stream()
+                .filter(server -> accepts(server, label) == isAccepted)
+                .toList();
     }
 
     /** Whether a server or Sentinel accepts the password with this label. */
