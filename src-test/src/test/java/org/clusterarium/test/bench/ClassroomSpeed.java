@@ -4,6 +4,7 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -32,12 +33,15 @@ import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
 
 /**
- * What a teacher waits for, in milliseconds. The argument is {@code cluster}, {@code future}, {@code film} or {@code frames}. {@code src-test/classroom-speed} runs this file
+ * What a teacher waits for, in milliseconds. The argument is {@code cluster}, {@code future}, {@code film}, {@code frames} or {@code click}. {@code src-test/classroom-speed} runs this file
  * with any build since f3112da4, so it uses no other test class and finds the classes of the window by name.
  */
 public final class ClassroomSpeed {
     private static final long SECOND = 1_000_000;
     private static final long TIMEOUT_SECONDS = 600;
+
+    private static final List<String> PANELS =
+            List.of("chaos", "nodes", "beliefs", "events", "slotmap", "topology", "whatif", "state");
 
     private final Object host;
     private final WindowViewModel window;
@@ -65,15 +69,19 @@ public final class ClassroomSpeed {
         long nanos = switch (arguments[0]) {
             case "cluster" -> time(() -> teacher.start(10, 30));
             case "future" -> teacher.future(teacher.start(10, 30));
-            case "frames" -> {
-                int nodes = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 200;
-                yield teacher.frames(teacher.start(Math.max(3, nodes / 10), nodes / 2));
-            }
+            case "frames" -> teacher.frames(teacher.startLarge(arguments));
+            case "click" -> teacher.clicks(teacher.startLarge(arguments));
             case "film" -> teacher.film(small);
-            default -> throw new IllegalArgumentException("cluster, future, film or frames, not " + arguments[0]);
+            default ->
+                throw new IllegalArgumentException("cluster, future, film, frames or click, not " + arguments[0]);
         };
         System.out.println(arguments[0] + ", ms: " + nanos / 1_000_000);
         System.exit(0);
+    }
+
+    private Deployment startLarge(String[] arguments) {
+        int nodes = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 200;
+        return start(Math.max(3, nodes / 10), nodes / 2);
     }
 
     private Deployment start(int hosts, int masters) {
@@ -149,6 +157,42 @@ public final class ClassroomSpeed {
                 (simulation.nowMicros() - killed) / 1_000, pulses.size(), collectingMillis() - collecting);
         gaps("processor time of the window's thread", worked);
         return gaps("time", pulses);
+    }
+
+    /** The time from a click until it is drawn (p95), while a host dies. The teacher looks at nodes and opens each panel, three times over. */
+    private long clicks(Deployment simulation) throws ReflectiveOperationException {
+        Field shown = host.getClass().getDeclaredField("view");
+        shown.setAccessible(true);
+        Object view = shown.get(host);
+        think(5);
+        kill(simulation);
+        List<Long> waits = new ArrayList<>();
+        for (int round = 0; round < 3; round++) {
+            for (String panel : PANELS) {
+                NodeId node = ask(window.moment().snapshot()::get)
+                        .topology()
+                        .nodes()
+                        .get(waits.size() % 6)
+                        .id();
+                waits.add(click("a node", () -> window.selection().node().set(Optional.of(node))));
+                waits.add(click(
+                        panel, () -> call(view.getClass(), view, "run", (Object) new String[] {"show." + panel})));
+            }
+        }
+        waits.sort(null);
+        System.out.printf(
+                "clicks: median %.1f ms, longest %.1f ms%n", waits.get(waits.size() / 2) / 1e6, waits.getLast() / 1e6);
+        return waits.get(waits.size() * 95 / 100);
+    }
+
+    private long click(String name, Runnable effect) {
+        long nanos = time(() -> {
+            change(effect);
+            call(host.getClass(), host, "awaitPaint");
+        });
+        System.out.printf("%s: %.1f ms%n", name, nanos / 1e6);
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(400));
+        return nanos;
     }
 
     private static long collectingMillis() {
