@@ -171,9 +171,9 @@ final class BreadthSite implements AutoCloseable {
                     "REPLICATE",
                     all.get(i).node().id());
         }
+        all.subList(masters, size).forEach(BreadthSite::awaitSync);
         // gossip does not tell roles, so that each node would wait for a message of each replica
         all.subList(masters, size).forEach(replica -> meet(replica, all));
-        all.subList(masters, size).forEach(BreadthSite::awaitSync);
         awaitAgreement(all, masters);
         return all;
     }
