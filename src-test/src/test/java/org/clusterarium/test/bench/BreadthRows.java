@@ -184,7 +184,12 @@ final class BreadthRows {
                     "window",
                     "a simulation in the window, p95 between two frames",
                     scale -> count(20 * scale, "nodes"),
-                    BreadthRows::frames));
+                    (site, scale) -> inWindow("frames", site, scale)),
+            onFiles(
+                    "click",
+                    "a simulation in the window, p95 from a click until it is drawn",
+                    scale -> count(20 * scale, "nodes"),
+                    (site, scale) -> inWindow("click", site, scale)));
 
     private BreadthRows() {}
 
@@ -301,9 +306,9 @@ final class BreadthRows {
         return site.program("incident list --days 365").endingWith(0).saying("shop");
     }
 
-    private static Measured frames(BreadthSite site, int scale) throws IOException {
+    private static Measured inWindow(String work, BreadthSite site, int scale) throws IOException {
         Tools.need("xvfb-run");
-        String result = "frames, ms: ";
+        String result = work + ", ms: ";
         Measured run = Measured.of(
                         List.of(
                                 "xvfb-run",
@@ -311,7 +316,7 @@ final class BreadthRows {
                                 Repository.root()
                                         .resolve("src-test/classroom-speed")
                                         .toString(),
-                                "frames",
+                                work,
                                 Integer.toString(20 * scale)),
                         site.folder,
                         Map.of("DIST", BuiltProgram.built().toString()))

@@ -186,11 +186,14 @@ public final class ClassroomSpeed {
     }
 
     private long click(String name, Runnable effect) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long before = ask(threads::getCurrentThreadCpuTime);
         long nanos = time(() -> {
             change(effect);
             call(host.getClass(), host, "awaitPaint");
         });
-        System.out.printf("%s: %.1f ms%n", name, nanos / 1e6);
+        long worked = ask(threads::getCurrentThreadCpuTime) - before;
+        System.out.printf("%s: %.0f ms, of which the window's thread worked %.0f%n", name, nanos / 1e6, worked / 1e6);
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(400));
         return nanos;
     }

@@ -72,7 +72,12 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     private record Formed(VirtualLab lab, SessionWork work, SlotRounds slots) {}
 
     private SimulatedSession(Function<LabClock, VirtualLab> maker, SessionWork.Maker worker) {
-        thread = Thread.ofPlatform().daemon().name("simulation").unstarted(() -> run(maker, worker));
+        // a large simulation fills a core, and the window needs one for its thread and one for painting
+        thread = Thread.ofPlatform()
+                .daemon()
+                .name("simulation")
+                .priority(Thread.MIN_PRIORITY)
+                .unstarted(() -> run(maker, worker));
     }
 
     /**
