@@ -145,7 +145,11 @@ final class AgreementStep implements Step {
                     && (mayBeBanned || !isLargeCreate && io.elapsed().toSeconds() >= REFUSAL_SECONDS)) {
                 stable = io.deadline(STABLE_FOR);
             }
-            if (isLargeCreate && !deadline.isOver() && !poll.agreement().isHopeless() && speedsUpMesh(poll, io)) {
+            // a small new cluster finds its members by itself, but would learn of their roles only with the next pings
+            boolean wantsMesh = isLargeCreate
+                    || context.plan().kind() == PlanKind.CREATE
+                            && poll.missing().isEmpty();
+            if (wantsMesh && !deadline.isOver() && !poll.agreement().isHopeless() && speedsUpMesh(poll, io)) {
                 io.sleep(StepIo.POLL_INTERVAL.multipliedBy(1 + nodes.size() / NODES_PER_POLL_INTERVAL), poll.missing());
             } else if (poll.missing().isEmpty() && stable.isOver()) {
                 // mark the new nodes as not banned, so that the agreement after the moves does not wait for a ban again

@@ -10,7 +10,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Lets all nodes of a large new cluster meet each other. Gossip names only a tenth of the nodes in a message, and never their roles or slots. So 60 nodes need half a
+ * Lets all nodes of a new cluster meet each other. Gossip names only a tenth of the nodes in a message, and never their roles or slots. So 60 nodes need half a
  * minute to find each other, and as long again until each has heard from each new replica. A MEET tells its sender's role and slots, but only to a node that knows the sender already.
  */
 final class NewMesh {
