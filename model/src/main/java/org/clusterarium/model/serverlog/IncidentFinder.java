@@ -37,7 +37,7 @@ final class IncidentFinder {
         failovers = new Failovers(entries, this.absences, obstacles, outages);
     }
 
-    /** All incidents, the worst first. Of equally bad ones, that with the longest outage of a cluster comes first, and then the newest. */
+    /** All incidents, the worst first. Of equally bad ones, that with the longest outage of a cluster comes first. Orderly shutdowns come last, and otherwise the newest first. */
     static List<LogIncident> find(
             Entries entries, List<Absence> absences, List<Promotion> promotions, LoggedOutages outages) {
         return new IncidentFinder(entries, absences, promotions, outages).incidents();
@@ -259,9 +259,16 @@ final class IncidentFinder {
         return groups.reversed().stream()
                 .sorted(Comparator.comparing(
                                 (List<Draft> group) -> Collections.min(group, Draft.WORST_FIRST), Draft.WORST_FIRST)
-                        .thenComparingLong(group -> -clusterDownMicros(group)))
+                        .thenComparingLong(group -> -clusterDownMicros(group))
+                        .thenComparing(IncidentFinder::isOrderly))
                 .map(IncidentFinder::incident)
                 .toList();
+    }
+
+    private static boolean isOrderly(List<Draft> group) {
+        return group.stream()
+                .allMatch(
+                        draft -> draft.causes.stream().map(Claim::kind).toList().equals(List.of(Kind.SHUT_DOWN)));
     }
 
     private static long clusterDownMicros(List<Draft> group) {

@@ -368,6 +368,20 @@ class LogIncidentsTest {
                 .containsExactly(2L, 3L);
     }
 
+    @Test
+    void aCrashIsWorseThanALaterOrderlyRestart() {
+        String start =
+                "%1$d M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n%1$d M * DB loaded from disk: 0.1 seconds\n"
+                        + "%1$d M * Ready to accept connections\n";
+        String log = start.formatted(0) + "9 M # Redis 7.0.15 crashed by signal: 11, si_code: 1\n" + start.formatted(20)
+                + "500 M # Redis is now ready to exit, bye bye...\n" + start.formatted(510);
+
+        assertThat(read(List.of(log)).incidents())
+                .extracting(incident ->
+                        incident.outcomes().getFirst().causes().getFirst().kind())
+                .containsExactly(Claim.Kind.CRASHED, Claim.Kind.SHUT_DOWN);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aNodeThatAloneCallsTheClusterDownIsTheWorstIncidentOnlyIfOthersMissIt(boolean isMissed) {
