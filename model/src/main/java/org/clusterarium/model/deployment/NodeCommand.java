@@ -211,6 +211,8 @@ public final class NodeCommand {
     public static final class CommandBuffer {
         private static final int FIRST_BYTES = 1 << 10;
         /** An upper bound for the length of a RESP header. */
+        private static final int SPARE_BYTES = 1 << 10;
+
         private static final int HEAD_BYTES = 16;
 
         /** Precomputed headers of short arguments, by length: a slot move writes hundreds of thousands. */
@@ -293,7 +295,8 @@ public final class NodeCommand {
 
         private void room(int more) {
             if (bytes.length - length < more) {
-                bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + more));
+                // with room to spare, or the line end after a huge value would double it
+                bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + more + SPARE_BYTES));
             }
         }
 

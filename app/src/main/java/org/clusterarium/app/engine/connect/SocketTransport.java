@@ -187,7 +187,8 @@ final class SocketTransport implements Transport {
                     }
                     request.answer().complete(replies);
                 }
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                // a huge value can fill the heap, and its sender must not wait for a thread that has ended
                 connector.disconnect();
                 NodeReply why = rejection.orElseGet(() -> FailureText.reply(e));
                 together.subList(answered, together.size())

@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -118,6 +119,20 @@ class SocketTransportTest {
                 visit.say("+OK");
                 assertThat(next.join()).containsExactly(OK);
             }
+        }
+    }
+
+    @Test
+    void aFullHeapIsAnAnswerAndNoHang() {
+        GatewayOptions options =
+                GatewayOptions.plain(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.DEFAULT);
+        try (SocketTransport.DirectLink link =
+                new SocketTransport.DirectLink(options, NodeAddress.of("127.0.0.1", 1), () -> {
+                    throw new OutOfMemoryError("Java heap space");
+                })) {
+            assertThat(link.send(List.of(NodeCommand.of("PING")), 0).toCompletableFuture())
+                    .succeedsWithin(Duration.ofMinutes(1))
+                    .isEqualTo(List.of(new NodeReply.Unreachable("Java heap space", TroubleKind.LOST)));
         }
     }
 
