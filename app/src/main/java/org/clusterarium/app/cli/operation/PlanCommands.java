@@ -18,7 +18,6 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.preview.SavedPlan;
-import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.views.words.CoverWords;
 import picocli.CommandLine.Command;
@@ -63,13 +62,6 @@ public final class PlanCommands {
                     PreviewedPlan.ofSaved(saved, session.survey(Set.of()))
                             .measured(session.context(environment.backups()), console));
             return 0;
-        }
-
-        @Override
-        protected int fail(Throwable failure) {
-            return failure instanceof MalformedTextException
-                    ? console.failed(plan + ": " + failure.getMessage())
-                    : super.fail(failure);
         }
     }
 

@@ -59,6 +59,10 @@ class PlanDocumentTest {
         }
         assertThatThrownBy(() -> SavedPlan.read(new StringReader(text.replace("plan 3", "plan 4"))))
                 .hasMessageContaining("a later release");
+
+        Files.writeString(file, text.substring(0, text.length() / 2));
+        assertThat(commands.execute("cluster", "plan", file.toString())).isEqualTo(1);
+        assertThat(commands.said()).containsOnlyOnce(file.toString());
     }
 
     @Test
