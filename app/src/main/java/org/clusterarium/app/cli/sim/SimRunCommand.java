@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.clusterarium.app.cli.base.BaseCommand;
 import org.clusterarium.app.cli.base.Counted;
+import org.clusterarium.app.cli.base.ProgressNotes;
 import org.clusterarium.simulator.scenario.SimulationOptions;
 import org.clusterarium.simulator.scenario.SimulationRun;
 import org.clusterarium.simulator.scenario.SimulationVerdict;
@@ -111,14 +113,14 @@ public final class SimRunCommand extends BaseCommand {
     /** Returns 0 if the cluster recovered and every invariant held, 1 otherwise. */
     private int run(SimulationOptions options) {
         Consumer<String> progress = console.json() ? line -> {} : console::println;
-        SimulationVerdict verdict = SimulationRun.run(options, progress);
+        SimulationVerdict verdict = withNotes(() -> SimulationRun.run(options, progress));
         console.printResult(() -> document(verdict), () -> print(verdict));
         return verdict.ok() ? 0 : 1;
     }
 
     /** Returns 0 if all agreed on their masters in the end and every invariant held, 1 otherwise. */
     private int run(SentinelGroupOptions group) {
-        SentinelVerdict verdict = SentinelGroupRun.run(group);
+        SentinelVerdict verdict = withNotes(() -> SentinelGroupRun.run(group));
         PrintWriter out = console.out();
         console.printResult(
                 () -> new SentinelDocument(
@@ -136,6 +138,12 @@ public final class SimRunCommand extends BaseCommand {
                             .orElse("OK: all agree on their masters, every invariant held"));
                 });
         return verdict.failure().isEmpty() ? 0 : 1;
+    }
+
+    private <T> T withNotes(Supplier<T> simulation) {
+        try (ProgressNotes _ = new ProgressNotes(console, "Simulating.")) {
+            return simulation.get();
+        }
     }
 
     private void print(SimulationVerdict verdict) {

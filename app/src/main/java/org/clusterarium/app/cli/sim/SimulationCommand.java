@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.clusterarium.app.cli.base.ProgressNotes;
 import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.lab.LabArguments;
 import org.clusterarium.app.engine.monitor.lab.RunCopy;
@@ -169,11 +170,22 @@ public abstract class SimulationCommand extends ServerCommand {
                     + (scenario.moments().isEmpty()
                             ? 0
                             : scenario.moments().getLast().atMicros());
-            VirtualLab lab = VirtualLab.form(new VirtualLab.Options("replay", scenario));
-            lab.runTo(until);
+            VirtualLab lab;
+            String trace;
+            try (ProgressNotes notes = new ProgressNotes(console, "Starting the nodes.")) {
+                lab = VirtualLab.form(new VirtualLab.Options("replay", scenario));
+                long lastSecond = TimeUnit.MICROSECONDS.toSeconds(until);
+                for (long second = 1; second <= lastSecond; second++) {
+                    notes.tell("Simulating second " + second + " of " + lastSecond + ".");
+                    lab.runTo(TimeUnit.SECONDS.toMicros(second));
+                }
+                lab.runTo(until);
+                notes.tell("Simulating it again for its trace.");
+                trace = VirtualRun.trace(scenario, until);
+            }
             List<StorySentence> story = new StoryFormatter(Locale.ENGLISH)
                     .sentences(FailoverStory.latest(lab.timeline(), lab.nowMicros()), lab.latest(), lab.timeline());
-            String trace = VirtualRun.trace(scenario, until);
+
             ProbeReport writes = lab.latest().probe();
             console.printResult(
                     () -> new Document(StoryEntry.of(story), writes.acknowledged(), writes.refused(), trace), () -> {
