@@ -6,7 +6,6 @@ set "image=%~dp0.."
 rem All launchers have this rule: see short.options, long.options and bulk.options.
 set "work=long"
 for %%c in (cluster sentinel incident help version completion) do if "%~1"=="%%c" set "work=short"
-if "%~1 %~2"=="sim forecast" set "work=short"
 for %%c in (backup restore import) do if "%~1 %~2"=="cluster %%c" set "work=bulk"
 for %%c in (keys migrate) do if "%~1"=="%%c" set "work=bulk"
 if "%~1 %~2"=="sim run" set "work=bulk"

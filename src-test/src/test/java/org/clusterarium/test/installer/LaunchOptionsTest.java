@@ -23,6 +23,7 @@ class LaunchOptionsTest {
         "cluster,Serial",
         "version,Serial",
         "cluster backup,Serial",
+        "sim forecast,G1",
         "lab run,G1",
         "watch,G1",
         "lesson.md,G1"
