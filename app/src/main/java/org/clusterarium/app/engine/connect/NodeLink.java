@@ -52,7 +52,7 @@ final class NodeLink {
             return known;
         } else if (known != null) {
             // lettuce keeps a lost connection until it is closed
-            known.thenCompose(StatefulRedisConnection::closeAsync).exceptionally(failure -> null);
+            discard(known);
         }
         CompletableFuture<StatefulRedisConnection<byte[], byte[]>> attempt =
                 connector.get().toCompletableFuture();
@@ -68,16 +68,18 @@ final class NodeLink {
         if (unanswered >= GatewayLimits.MAX_UNANSWERED_COMMANDS && known != null && known.isDone()) {
             unanswered = 0;
             current = null;
-            known.thenCompose(StatefulRedisConnection::closeAsync).exceptionally(failure -> null);
+            discard(known);
         }
     }
 
     synchronized CompletionStage<Void> close() {
         closed = true;
         CompletableFuture<StatefulRedisConnection<byte[], byte[]>> known = current;
-        return known == null
-                ? CompletableFuture.completedFuture(null)
-                : known.thenCompose(StatefulRedisConnection::closeAsync).exceptionally(failure -> null);
+        return known == null ? CompletableFuture.completedFuture(null) : discard(known);
+    }
+
+    private static CompletionStage<Void> discard(CompletionStage<StatefulRedisConnection<byte[], byte[]>> known) {
+        return known.thenCompose(StatefulRedisConnection::closeAsync).exceptionally(failure -> null);
     }
 
     private boolean isUsable(CompletableFuture<StatefulRedisConnection<byte[], byte[]>> known) {
