@@ -34,6 +34,9 @@ class RestoreBenchmark {
     private static final int FIELDS = 8;
     private static final Pattern TIMES = Pattern.compile("(\\d+)m([0-9.]+)s");
 
+    /** {@code FLUSHALL SYNC} blocks a master for seconds. With a short node timeout it would count as failed, and the restore would refuse to begin. */
+    private static final String DIRECTIVES = "save \"\"\ncluster-node-timeout 60000\n";
+
     @TempDir
     Path folder;
 
@@ -73,7 +76,7 @@ class RestoreBenchmark {
         double[][] pipe = new double[3][ROUNDS];
         double[][] ours = new double[3][ROUNDS];
         Path backup = folder.resolve("backup");
-        try (CliCluster cluster = new CliCluster(folder, "", "save \"\"\n")) {
+        try (CliCluster cluster = new CliCluster(folder, "", DIRECTIVES)) {
             cluster.start(kind, kind, kind);
             cluster.create(0);
             List<Path> commands = commands(content);
